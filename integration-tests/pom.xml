@@ -41,6 +41,8 @@
         <keycloak.version>26.7.3</keycloak.version>
         <playwright.version>1.66.1</playwright.version>
         <standardwebhooks.version>1.3.0</standardwebhooks.version>
+        <!-- The HTTP client of the tests. It is apart from Ports, because not all modules that compile Ports have Jackson. -->
+        <http.sources>${maven.multiModuleProjectDirectory}/integration-tests/src/http/java</http.sources>
     </properties>
 
     <dependencyManagement>

@@ -73,6 +73,17 @@
                             <goal>add-source</goal>
                         </goals>
                     </execution>
+                    <execution>
+                        <id>http</id>
+                        <goals>
+                            <goal>add-source</goal>
+                        </goals>
+                        <configuration>
+                            <sources>
+                                <source>${http.sources}</source>
+                            </sources>
+                        </configuration>
+                    </execution>
                 </executions>
             </plugin>
             <plugin>

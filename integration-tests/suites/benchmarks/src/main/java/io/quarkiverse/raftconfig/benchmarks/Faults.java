@@ -13,7 +13,7 @@ import org.awaitility.Awaitility;
 import io.quarkiverse.raftconfig.it.cluster.Cluster;
 import io.quarkiverse.raftconfig.it.cluster.Percentiles;
 import io.quarkiverse.raftconfig.it.cluster.Replica;
-import io.quarkiverse.raftconfig.it.cluster.Reply;
+import io.quarkiverse.raftconfig.it.http.Reply;
 
 /** How long things take while processes hang or stop. The tests with faults assert only the causes. */
 final class Faults {

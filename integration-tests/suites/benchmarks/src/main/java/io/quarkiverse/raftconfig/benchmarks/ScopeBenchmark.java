@@ -19,7 +19,8 @@ import io.quarkus.arc.Arc;
 import io.quarkus.runtime.Quarkus;
 
 /**
- * A call of a bean through its proxy. It starts the application of {@code integration-tests/applications/live}, which must be on the class
+ * A call of a bean through its proxy. It starts the application of {@code integration-tests/applications/live}, which must be
+ * on the class
  * path.
  */
 @State(Scope.Benchmark)

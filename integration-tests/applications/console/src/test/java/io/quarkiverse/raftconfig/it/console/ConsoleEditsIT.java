@@ -16,7 +16,7 @@ import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.BoundingBox;
 
-import io.quarkiverse.raftconfig.it.cluster.Reply;
+import io.quarkiverse.raftconfig.it.http.Reply;
 
 /** No edit destroys what others, or the same user, have done before. */
 @Tag("browser")

@@ -13,7 +13,7 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.options.FilePayload;
 
 import io.quarkiverse.raftconfig.it.cluster.Cluster;
-import io.quarkiverse.raftconfig.it.cluster.Reply;
+import io.quarkiverse.raftconfig.it.http.Reply;
 
 /** What the console says before a user goes back, or overwrites a repair. */
 @Tag("browser")

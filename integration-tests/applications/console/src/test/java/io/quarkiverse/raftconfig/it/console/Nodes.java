@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 import io.quarkiverse.raftconfig.it.Ports;
 import io.quarkiverse.raftconfig.it.cluster.Cluster;
 import io.quarkiverse.raftconfig.it.cluster.Replica;
-import io.quarkiverse.raftconfig.it.cluster.Reply;
+import io.quarkiverse.raftconfig.it.http.Reply;
 
 /** Three nodes for all test classes. */
 final class Nodes implements AutoCloseable {

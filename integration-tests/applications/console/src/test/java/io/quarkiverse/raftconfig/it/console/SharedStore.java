@@ -22,7 +22,7 @@ import com.microsoft.playwright.Browser;
 import io.quarkiverse.raftconfig.it.Ports;
 import io.quarkiverse.raftconfig.it.cluster.Cluster;
 import io.quarkiverse.raftconfig.it.cluster.Replica;
-import io.quarkiverse.raftconfig.it.cluster.Reply;
+import io.quarkiverse.raftconfig.it.http.Reply;
 
 /**
  * The ready-made store for one test class, with approvals. Alice is an administrator, Bob writes, Maria also approves, and Olga

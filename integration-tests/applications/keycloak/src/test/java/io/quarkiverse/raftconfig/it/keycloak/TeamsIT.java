@@ -39,7 +39,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.quarkiverse.raftconfig.it.Ports;
 import io.quarkiverse.raftconfig.it.cluster.Cluster;
 import io.quarkiverse.raftconfig.it.cluster.Replica;
-import io.quarkiverse.raftconfig.it.cluster.Reply;
+import io.quarkiverse.raftconfig.it.http.Reply;
 
 /** After the ready-made store is installed, a new team needs no change of it, and no administrator. */
 @Tag("keycloak")

@@ -1,6 +1,7 @@
 package io.quarkiverse.raftconfig.it.live;
 
-import static io.quarkiverse.raftconfig.it.live.Api.soon;
+import static io.quarkiverse.raftconfig.it.live.LiveApplication.API;
+import static io.quarkiverse.raftconfig.it.live.LiveApplication.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
@@ -31,7 +32,7 @@ class CachesTest {
 
     @AfterEach
     void removeValues() {
-        Api.removeAll("quarkus.cache");
+        API.removeAll("quarkus.cache");
     }
 
     @Test
@@ -39,9 +40,9 @@ class CachesTest {
         int cached = quotes.rate("EUR");
         assertThat(quotes.rate("EUR")).isEqualTo(cached);
 
-        assertThat(Api.set("quarkus.cache.caffeine.rates.expire-after-write", "1ms")).isEqualTo("live");
+        assertThat(API.set("quarkus.cache.caffeine.rates.expire-after-write", "1ms")).isEqualTo("live");
         soon().until(() -> quotes.rate("EUR") != cached);
-        assertThat(Api.restartPending()).noneMatch(it -> it.contains("cache"));
+        assertThat(API.restartPending()).noneMatch(it -> it.contains("cache"));
 
         removeValues();
         // Each look comes a tenth of a second after the one before.
@@ -55,12 +56,12 @@ class CachesTest {
         CaffeineCache cache = prices.as(CaffeineCache.class);
         cache.put("loading", new CompletableFuture<>());
         cache.put("expired", CompletableFuture.completedFuture(1));
-        Api.set("quarkus.cache.caffeine.prices.expire-after-write", "1ms");
+        API.set("quarkus.cache.caffeine.prices.expire-after-write", "1ms");
         updates.catchUp().join();
         soon().until(() -> cache.getIfPresent("expired") == null);
 
         // when the expiry grows
-        Api.set("quarkus.cache.caffeine.prices.expire-after-write", "1h");
+        API.set("quarkus.cache.caffeine.prices.expire-after-write", "1h");
         updates.catchUp().join();
 
         // then only the other one is there
@@ -70,7 +71,7 @@ class CachesTest {
 
     @Test
     void onlyTheCachesOfTheApplicationHaveSettings() {
-        assertThat(Api.get("schema").json().findValuesAsText("name")).contains("quarkus.cache.caffeine.rates.maximum-size")
+        assertThat(API.get("/schema").json().findValuesAsText("name")).contains("quarkus.cache.caffeine.rates.maximum-size")
                 .noneMatch(it -> it.contains("..") || it.contains("\"\""));
     }
 
@@ -78,25 +79,25 @@ class CachesTest {
     void aCacheThatWasDeployedWithoutLimitsGetsThem() {
         List.of("a", "b", "c", "d").forEach(quotes::price);
 
-        assertThat(Api.set("quarkus.cache.caffeine.\"prices\".maximum-size", "2")).isEqualTo("live");
+        assertThat(API.set("quarkus.cache.caffeine.\"prices\".maximum-size", "2")).isEqualTo("live");
         soon().until(() -> prices.as(CaffeineCache.class).keySet().size() == 2);
 
         // and the defaults for all caches count too
-        assertThat(Api.set("quarkus.cache.caffeine.expire-after-access", "1ms")).isEqualTo("live");
+        assertThat(API.set("quarkus.cache.caffeine.expire-after-access", "1ms")).isEqualTo("live");
         soon().until(
                 () -> Stream.of("a", "b", "c", "d").allMatch(it -> prices.as(CaffeineCache.class).getIfPresent(it) == null));
-        assertThat(Api.restartPending()).noneMatch(it -> it.contains("cache"));
+        assertThat(API.restartPending()).noneMatch(it -> it.contains("cache"));
     }
 
     @Test
     void wrongLimitsAndOtherSettingsAreRejected() {
-        Api.put("quarkus.cache.caffeine.prices.maximum-size", "-1").expect(422);
-        Api.put("quarkus.cache.caffeine.prices.expire-after-write", "soon").expect(422);
-        Api.put("quarkus.cache.caffeine.expire-after-write", "-5s").expect(422);
-        Api.put("quarkus.cache.caffeine.maximum-size", "").expect(422);
-        assertThat(Api.put("quarkus.cache.caffeine.\"rates\".maximum-size", "5").expect(422).text()).contains("with quotes");
+        API.put("quarkus.cache.caffeine.prices.maximum-size", "-1").expect(422);
+        API.put("quarkus.cache.caffeine.prices.expire-after-write", "soon").expect(422);
+        API.put("quarkus.cache.caffeine.expire-after-write", "-5s").expect(422);
+        API.put("quarkus.cache.caffeine.maximum-size", "").expect(422);
+        assertThat(API.put("quarkus.cache.caffeine.\"rates\".maximum-size", "5").expect(422).body()).contains("with quotes");
         for (String name : List.of("enabled", "caffeine.prices.initial-capacity", "caffeine.pirces.maximum-size")) {
-            assertThat(Api.put("quarkus.cache." + name, "1").expect(422).text()).contains("is protected");
+            assertThat(API.put("quarkus.cache." + name, "1").expect(422).body()).contains("is protected");
         }
     }
 }

@@ -1,6 +1,7 @@
 package io.quarkiverse.raftconfig.it.live;
 
-import static io.quarkiverse.raftconfig.it.live.Api.soon;
+import static io.quarkiverse.raftconfig.it.live.LiveApplication.API;
+import static io.quarkiverse.raftconfig.it.live.LiveApplication.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -24,6 +25,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpServer;
 
+import io.quarkiverse.raftconfig.it.http.Api;
 import io.quarkus.test.junit.QuarkusTest;
 
 /** Which names of REST clients can be stored, and that they are one setting. */
@@ -56,7 +58,7 @@ class ClientNamesTest {
 
     @AfterEach
     void removeValues() {
-        Api.removeAll("carrier", "stock", "Stock", "rest-client.read-timeout");
+        API.removeAll("carrier", "stock", "Stock", "rest-client.read-timeout");
         server.stop(0);
     }
 
@@ -71,20 +73,20 @@ class ClientNamesTest {
 
         for (String name : names) {
             String path = "/" + names.indexOf(name);
-            Api.send("PATCH", "properties", "application/merge-patch+json", replacing(names, name, address() + path))
+            API.patch("", replacing(names, name, address() + path))
                     .expect(200);
 
             awaitAnswer(path + "/level null");
-            assertThat(Api.restartPending()).as(name).noneMatch(it -> it.contains("tock"));
+            assertThat(API.restartPending()).as(name).noneMatch(it -> it.contains("tock"));
         }
     }
 
     @Test
     void namesBehindExpressionsAndDefaultsAreLive() {
         Map.of("stock.patience", "900", "stock.tenant", "other", "quarkus.rest-client.read-timeout", "800")
-                .forEach((name, value) -> assertThat(Api.set(name, value)).as(name).isEqualTo("live"));
+                .forEach((name, value) -> assertThat(API.set(name, value)).as(name).isEqualTo("live"));
 
-        assertThat(Api.restartPending()).noneMatch(it -> it.contains("stock") || it.contains("rest-client"));
+        assertThat(API.restartPending()).noneMatch(it -> it.contains("stock") || it.contains("rest-client"));
         assertThat(declarations("stock.tenant")).singleElement().matches(it -> it.path("effect").asText().equals("live"));
     }
 
@@ -92,26 +94,26 @@ class ClientNamesTest {
     void aHeaderWithCredentialsIsSentButNotShown() {
         String name = "quarkus.rest-client.stock.headers.Authorization";
 
-        assertThat(Api.set(name, "Bearer 4711")).isEqualTo("live");
-        Api.set("quarkus.rest-client.stock.url", address());
+        assertThat(API.set(name, "Bearer 4711")).isEqualTo("live");
+        API.set("quarkus.rest-client.stock.url", address());
 
         awaitAnswer("/level Bearer 4711");
         assertThat(
-                List.of(Api.get(Api.pathOf(name)).text(), Api.get("export").expect(200).text(), Api.effective("").toString()))
+                List.of(API.get(Api.pathOf(name)).body(), API.get("/export").expect(200).body(), API.effective("").toString()))
                 .allMatch(it -> it.contains("Authorization") && !it.contains("4711"));
-        assertThat(Api.restartPending()).doesNotContain(name);
+        assertThat(API.restartPending()).doesNotContain(name);
     }
 
     @Test
     void aHeaderThatNoRequestCanHaveIsRejected() {
-        Api.put("quarkus.rest-client.stock.headers.X-New", "a\r\nb").expect(422);
-        Api.put("quarkus.rest-client.headers.X:New", "a").expect(422);
-        Api.put("stock.tenant", "a\nb").expect(422);
+        API.put("quarkus.rest-client.stock.headers.X-New", "a\r\nb").expect(422);
+        API.put("quarkus.rest-client.headers.X:New", "a").expect(422);
+        API.put("stock.tenant", "a\nb").expect(422);
     }
 
     @Test
     void aStoredUrlReplacesTheDeployedUri() {
-        Api.send("PUT", Api.pathOf("quarkus.rest-client.carrier.url") + "?trial=none&comment=test", "text/plain", address())
+        API.put("quarkus.rest-client.carrier.url", "?trial=none&comment=test", address())
                 .expect(201);
 
         soon().ignoreExceptions().untilAsserted(() -> assertThat(carrier.price()).isEqualTo("/price null"));
@@ -121,7 +123,7 @@ class ClientNamesTest {
     void aHigherSourceWinsUnderAnyName() {
         System.setProperty("quarkus.rest-client.stock.uri", address() + "/property");
         try {
-            JsonNode answer = Api.put("stock/mp-rest/url", address() + "/stored").expect(201).json();
+            JsonNode answer = API.put("stock/mp-rest/url", address() + "/stored").expect(201).json();
 
             assertThat(answer.findPath("shadowedBy").path("source").asText()).isEqualTo("SysPropConfigSource");
             awaitAnswer("/property/level null");
@@ -135,7 +137,7 @@ class ClientNamesTest {
         for (String name : List.of("quarkus.rest-client.carrier.url", "quarkus.rest-client.\"Carrier\".uri",
                 "carrier/mp-rest/url",
                 Carrier.class.getName() + "/mp-rest/override-uri")) {
-            assertThat(Api.put(name, address()).expect(422).text()).as(name).contains("must be tried");
+            assertThat(API.put(name, address()).expect(422).body()).as(name).contains("must be tried");
         }
     }
 
@@ -143,13 +145,13 @@ class ClientNamesTest {
     void otherSettingsStayProtected() {
         for (String name : List.of("stock.trust-store", "stock.verify-host", "stock.proxy-address", "stock.providers",
                 "stock.override-uri", "stok.url")) {
-            assertThat(Api.put("quarkus.rest-client." + name, "x").expect(422).text()).as(name).contains("is protected");
+            assertThat(API.put("quarkus.rest-client." + name, "x").expect(422).body()).as(name).contains("is protected");
         }
     }
 
     @Test
     void theConsoleGetsEachSettingOnceWithItsTypeBeforeAnythingIsStored() {
-        assertThat(Api.effective("quarkus.rest-client.").path("notStored").findValuesAsText("name")).contains(
+        assertThat(API.effective("quarkus.rest-client.").path("notStored").findValuesAsText("name")).contains(
                 "quarkus.rest-client.stock.url", "quarkus.rest-client.stock.connect-timeout",
                 "quarkus.rest-client.stock.headers.X-Tenant", "quarkus.rest-client.carrier.uri",
                 "quarkus.rest-client.read-timeout")
@@ -179,7 +181,7 @@ class ClientNamesTest {
     }
 
     private static List<JsonNode> declarations(String name) {
-        return Api.get("schema").json().path("declarations").valueStream().filter(it -> it.path("name").asText().equals(name))
+        return API.get("/schema").json().path("declarations").valueStream().filter(it -> it.path("name").asText().equals(name))
                 .toList();
     }
 }

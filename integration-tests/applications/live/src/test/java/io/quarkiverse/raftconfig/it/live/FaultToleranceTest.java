@@ -1,5 +1,6 @@
 package io.quarkiverse.raftconfig.it.live;
 
+import static io.quarkiverse.raftconfig.it.live.LiveApplication.API;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
@@ -21,7 +22,7 @@ class FaultToleranceTest {
 
     @AfterEach
     void removeValues() {
-        Api.removeAll("fault-tolerance");
+        API.removeAll("fault-tolerance");
     }
 
     @Test
@@ -31,19 +32,19 @@ class FaultToleranceTest {
                 METHOD + "retry.jitter-unit", "micros", METHOD + "retry.enabled", "false",
                 "quarkus.fault-tolerance.global.timeout.value", "700", "quarkus.fault-tolerance.enabled", "false");
 
-        values.forEach((name, value) -> assertThat(Api.set(name, value)).as(name).isEqualTo("restart"));
+        values.forEach((name, value) -> assertThat(API.set(name, value)).as(name).isEqualTo("restart"));
 
-        assertThat(Api.restartPending()).containsAll(values.keySet());
+        assertThat(API.restartPending()).containsAll(values.keySet());
         assertThat(quotes.fresh()).endsWith("after 3 attempts");
     }
 
     @Test
     void aValueThatWouldPreventTheNextStartIsRejected() {
-        Api.put(METHOD + "timeout.value", "2s").expect(422);
-        Api.put(METHOD + "timeout.unit", "moments").expect(422);
-        Api.put(METHOD + "timeout.unit", "FOREVER").expect(422);
-        assertThat(Api.put(METHOD + "retry.max-retries", "-2").expect(422).text()).contains("Fault Tolerance for");
-        assertThat(Api.put("quarkus.fault-tolerance.global.retry.delay", "999999999").expect(422).text())
+        API.put(METHOD + "timeout.value", "2s").expect(422);
+        API.put(METHOD + "timeout.unit", "moments").expect(422);
+        API.put(METHOD + "timeout.unit", "FOREVER").expect(422);
+        assertThat(API.put(METHOD + "retry.max-retries", "-2").expect(422).body()).contains("Fault Tolerance for");
+        assertThat(API.put("quarkus.fault-tolerance.global.retry.delay", "999999999").expect(422).body())
                 .contains("Fault Tolerance for");
     }
 
@@ -51,7 +52,7 @@ class FaultToleranceTest {
     void namesOfClassesAndNamesThatNoMethodReadsStayProtected() {
         for (String name : List.of(METHOD + "retry.retry-on", METHOD + "fallback.value", METHOD + "bulkhead.value",
                 "quarkus.fault-tolerance.\"org.acme.Other/fresh\".retry.max-retries")) {
-            assertThat(Api.put(name, "1").expect(422).text()).contains("is protected");
+            assertThat(API.put(name, "1").expect(422).body()).contains("is protected");
         }
     }
 }

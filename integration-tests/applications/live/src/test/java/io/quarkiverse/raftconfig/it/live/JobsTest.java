@@ -1,6 +1,7 @@
 package io.quarkiverse.raftconfig.it.live;
 
-import static io.quarkiverse.raftconfig.it.live.Api.soon;
+import static io.quarkiverse.raftconfig.it.live.LiveApplication.API;
+import static io.quarkiverse.raftconfig.it.live.LiveApplication.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
@@ -41,7 +42,7 @@ class JobsTest {
 
     @AfterEach
     void removeValues() {
-        Api.removeAll("jobs.");
+        API.removeAll("jobs.");
         soon().until(() -> Stream.of("report", "export", "tick", "abroad").map(scheduler::getScheduledJob)
                 .allMatch(Objects::isNull));
     }
@@ -50,15 +51,15 @@ class JobsTest {
     void jobsThatWereOffRunWithTheirIdentitiesThreadsAndEvents() {
         String failing = "_" + Jobs.class.getName() + "#failing";
 
-        assertThat(Api.set("jobs.report", "1s")).isEqualTo("live");
-        Api.set("jobs.failing", "1s");
+        assertThat(API.set("jobs.report", "1s")).isEqualTo("live");
+        API.set("jobs.failing", "1s");
 
         soon().until(() -> !successesOf("report").isEmpty() && !jobs.failures.isEmpty());
         assertThat(jobs.failures.element().getExecution().getTrigger().getId()).isEqualTo(1 + failing);
         assertThat(jobs.failures.element().getException()).hasMessageContaining("as the test wants");
         assertThat(jobs.ranOnEventLoop).isTrue();
         assertThat(skipsOf(2 + failing)).containsExactly(Jobs.Always.class.getName());
-        assertThat(Api.restartPending()).noneMatch(it -> it.startsWith("jobs."));
+        assertThat(API.restartPending()).noneMatch(it -> it.startsWith("jobs."));
     }
 
     @Test
@@ -66,7 +67,7 @@ class JobsTest {
         change("report", "1h");
         scheduler.pause("report");
 
-        Api.set("jobs.report", "off");
+        API.set("jobs.report", "off");
         soon().until(() -> scheduler.getScheduledJob("report") == null);
         change("report", "2h");
 
@@ -116,7 +117,7 @@ class JobsTest {
 
         AtomicInteger changes = new AtomicInteger();
         soon().pollInterval(Duration.ofMillis(5)).until(() -> {
-            Api.set("jobs.tick", crons.get(changes.incrementAndGet() % 2));
+            API.set("jobs.tick", crons.get(changes.incrementAndGet() % 2));
             return successesOf("tick").size() > 3;
         });
 
@@ -134,24 +135,24 @@ class JobsTest {
         Trigger late = change("late", "2s");
         assertThat(noon.getNextFireTime().atZone(ZoneId.of("Asia/Kathmandu")).toLocalTime()).isEqualTo(LocalTime.NOON);
 
-        assertThat(Api.set("jobs.zone", "UTC")).isEqualTo("live");
+        assertThat(API.set("jobs.zone", "UTC")).isEqualTo("live");
 
         soon().until(() -> scheduler.getScheduledJob("tick").getNextFireTime().atZone(ZoneId.of("UTC")).toLocalTime(),
                 LocalTime.NOON::equals);
         assertThat(late.getNextFireTime()).isAfter(Instant.now().plus(Duration.ofMinutes(30)));
         assertThat(successesOf("late")).isEmpty();
-        assertThat(Api.restartPending()).noneMatch(it -> it.startsWith("jobs."));
+        assertThat(API.restartPending()).noneMatch(it -> it.startsWith("jobs."));
     }
 
     @Test
     void aJobThatIsOffNeedsItsZoneOnlyToBeTurnedOn() {
-        assertThat(Api.put("jobs.abroad", "0 0 12 * * ?").expect(422).text()).contains("a time zone");
+        assertThat(API.put("jobs.abroad", "0 0 12 * * ?").expect(422).body()).contains("a time zone");
 
-        Api.set("jobs.abroad-zone", "Asia/Tokyo");
+        API.set("jobs.abroad-zone", "Asia/Tokyo");
         Trigger noon = change("abroad", "0 0 12 * * ?");
 
         assertThat(noon.getNextFireTime().atZone(ZoneId.of("Asia/Tokyo")).toLocalTime()).isEqualTo(LocalTime.NOON);
-        Api.put("jobs.abroad-zone", "Mars/Olympus").expect(422);
+        API.put("jobs.abroad-zone", "Mars/Olympus").expect(422);
     }
 
     @Test
@@ -190,13 +191,13 @@ class JobsTest {
 
     @Test
     void anIntervalBesideACronIsUnused() {
-        assertThat(Api.set("jobs.ignored", "5s")).isEqualTo("unused");
+        assertThat(API.set("jobs.ignored", "5s")).isEqualTo("unused");
     }
 
     @Test
     void aScheduleThatTheSchedulerWouldRefuseIsRejected() {
-        Api.put("jobs.report", "often").expect(422);
-        assertThat(Api.put("jobs.tick", "*/5 * * * *").expect(422).text()).contains("in the syntax QUARTZ")
+        API.put("jobs.report", "often").expect(422);
+        assertThat(API.put("jobs.tick", "*/5 * * * *").expect(422).body()).contains("in the syntax QUARTZ")
                 .doesNotContain("in every month");
     }
 
@@ -204,14 +205,14 @@ class JobsTest {
     @ParameterizedTest
     @ValueSource(strings = { "0 0 0 31W * ?", "0 0 0 29W * ?", "0 0 0 30W 4 ?", "0 0 0 ? * FRI-MON/2" })
     void aCronThatWouldStopTheSchedulerIsRejected(String cron) {
-        assertThat(Api.put("jobs.tick", cron).expect(422).text()).contains("in every month");
+        assertThat(API.put("jobs.tick", cron).expect(422).body()).contains("in every month");
     }
 
     @Test
     void aDeployedCronThatAWriteCouldNotHaveComesBack() {
         change("monthly", "0 0 0 LW * ?");
 
-        Api.removeAll("jobs.monthly");
+        API.removeAll("jobs.monthly");
 
         soon().until(() -> scheduler.getScheduledJob("monthly").toString().contains("31W"));
     }
@@ -225,7 +226,7 @@ class JobsTest {
     /** Returns when the scheduler has the new schedule. */
     private Trigger change(String identity, String schedule) {
         Trigger before = scheduler.getScheduledJob(identity);
-        Api.set("jobs." + identity, schedule);
+        API.set("jobs." + identity, schedule);
         return soon().until(() -> scheduler.getScheduledJob(identity), it -> !it.equals(before));
     }
 

@@ -1,6 +1,7 @@
 package io.quarkiverse.raftconfig.it.live;
 
-import static io.quarkiverse.raftconfig.it.live.Api.soon;
+import static io.quarkiverse.raftconfig.it.live.LiveApplication.API;
+import static io.quarkiverse.raftconfig.it.live.LiveApplication.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.sql.Connection;
@@ -33,6 +34,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 
 import io.agroal.api.AgroalDataSource;
 import io.quarkiverse.raftconfig.fleet.trials.TrialHealthProbe;
+import io.quarkiverse.raftconfig.it.http.Api;
+import io.quarkiverse.raftconfig.it.http.Reply;
 import io.quarkiverse.raftconfig.runtime.extensions.CredentialsTrialProbe;
 import io.quarkiverse.raftconfig.runtime.trial.ReadinessTrialProbe;
 import io.quarkus.agroal.DataSource;
@@ -69,13 +72,13 @@ class OpenedSettingsTest {
         }
     }
 
-    private static Api.Answer put(String name, String value) {
-        return Api.put("%shop." + name, value);
+    private static Reply put(String name, String value) {
+        return API.put("%shop." + name, value);
     }
 
     @AfterEach
     void removeValues() {
-        Api.removeAll("quarkus.", "kafka", "ledger.");
+        API.removeAll("quarkus.", "kafka", "ledger.");
     }
 
     @ParameterizedTest
@@ -85,31 +88,31 @@ class OpenedSettingsTest {
         assertThat(put(name, value).expect(201).json().path("effect").asText()).isEqualTo("restart");
 
         assertThat(config.getValue(name, String.class)).isEqualTo(value);
-        assertThat(Api.put(name, value).expect(422).text()).contains("for one application");
+        assertThat(API.put(name, value).expect(422).body()).contains("for one application");
     }
 
     @Test
     void aChangedSettingWaitsForARestart() {
         put("quarkus.datasource.jdbc.url", "jdbc:h2:mem:other").expect(201);
 
-        assertThat(Api.restartPending()).contains("quarkus.datasource.jdbc.url");
+        assertThat(API.restartPending()).contains("quarkus.datasource.jdbc.url");
     }
 
     @Test
     void aSettingCanBeTemporaryOrPlanned() {
         String name = "quarkus.http.read-timeout";
         String path = Api.pathOf("%shop." + name);
-        Api.send("PUT", path + "?at=1h", "text/plain", "soon").expect(422);
+        API.send("PUT " + path + "?at=1h", "soon", "Content-Type", "text/plain").expect(422);
 
-        Api.send("PUT", path + "?until=2s", "text/plain", "3M").expect(201);
+        API.send("PUT " + path + "?until=2s", "3M", "Content-Type", "text/plain").expect(201);
 
-        soon().until(() -> Api.get(path).status() == 404);
-        soon().untilAsserted(() -> assertThat(Api.restartPending()).doesNotContain(name));
+        soon().until(() -> API.get(path).status() == 404);
+        soon().untilAsserted(() -> assertThat(API.restartPending()).doesNotContain(name));
     }
 
     @Test
     void aSettingCannotBeTried() {
-        assertThat(Api.send("PUT", Api.pathOf("%shop.kafka.acks") + "?trial=10s", "text/plain", "all").expect(422).text())
+        assertThat(API.put("%shop.kafka.acks", "?trial=10s", "all").expect(422).body())
                 .contains("takes effect after a restart");
     }
 
@@ -131,7 +134,7 @@ class OpenedSettingsTest {
             "quarkus.http.port | abc | must be", "quarkus.http.so-reuse-port | ture | true or false",
             "quarkus.datasource.archive.username | ann | with quotes" })
     void aSettingIsCheckedFirst(String name, String value, String reason) {
-        assertThat(put(name, value).expect(422).text()).contains(reason);
+        assertThat(put(name, value).expect(422).body()).contains(reason);
     }
 
     @ParameterizedTest
@@ -142,23 +145,24 @@ class OpenedSettingsTest {
             "kafka.security.protocol", "kafka.security_protocol", "kafka.\"ssl.keystore.location\"", "kafka.ssl_cipher_suites",
             "KAFKA_SASL_JAAS_CONFIG", "quarkus.raft-config.open", "quarkus.config.locations", "quarkus.profile" })
     void noSettingOfSecurityIsOpened(String name) {
-        assertThat(put(name, "true").expect(422).text()).contains("is protected");
+        assertThat(put(name, "true").expect(422).body()).contains("is protected");
     }
 
     @Test
     void aNameToWhichABooleanRefersIsCheckedAsOne() {
-        assertThat(put("till.cork", "ture").expect(422).text()).contains("true or false");
-        Api.send("PUT", Api.pathOf("%shop.till.cork") + "?dryRun=true", "text/plain", "on").expect(200);
+        assertThat(put("till.cork", "ture").expect(422).body()).contains("true or false");
+        API.put("%shop.till.cork", "?dryRun=true", "on").expect(200);
     }
 
     @Test
     void aUrlWithAPasswordIsASecret() {
         String url = "jdbc:h2:mem:other;USER=ann;PASSWORD=canary";
 
-        Api.Answer written = put("quarkus.datasource.jdbc.url", url).expect(201);
+        Reply written = put("quarkus.datasource.jdbc.url", url).expect(201);
 
         assertThat(
-                List.of(written, Api.get("properties"), Api.get("export"), Api.get("revisions"), Api.effective("")).toString())
+                List.of(written, API.get("/properties"), API.get("/export"), API.get("/revisions"), API.effective(""))
+                        .toString())
                 .doesNotContain("canary");
         assertThat(config.getValue("quarkus.datasource.jdbc.url", String.class)).isEqualTo(url);
     }
@@ -207,8 +211,9 @@ class OpenedSettingsTest {
 
         try {
             // when the other user is stored, and the first one loses its password
-            JsonNode written = Api.send("PATCH", "properties?application=shop&await=applied", "application/merge-patch+json",
-                    "{\"ledger.user\": \"green\", \"ledger.password\": \"second\"}").expect(200).json();
+            JsonNode written = API
+                    .patch("?application=shop&await=applied", "{\"ledger.user\": \"green\", \"ledger.password\": \"second\"}")
+                    .expect(200).json();
             assertThat(written.findValuesAsText("effect")).containsOnly("live");
             soon().until(this::user, "GREEN"::equals);
             int before = served.get();
@@ -228,19 +233,19 @@ class OpenedSettingsTest {
     void aLoginThatTheDatabaseRefusesIsRejected() throws SQLException {
         execute("CREATE USER pink PASSWORD 'right' ADMIN");
 
-        assertThat(writeLogin("", "pink", "canary").expect(422).text())
+        assertThat(writeLogin("", "pink", "canary").expect(422).body())
                 .contains("login-refused", "the data source ledger", "SQLSTATE 28000", "broken=accept")
                 .doesNotContain("canary");
         writeLogin("&dryRun=true", "pink", "canary").expect(200);
         assertThat(writeLogin("", "pink", "right").expect(200).json().has("notRehearsed")).isFalse();
-        assertThat(Api.put("%shop.ledger.user", "nobody").expect(422).text()).contains("login-refused");
-        Api.send("PUT", Api.pathOf("%shop.ledger.user") + "?broken=accept", "text/plain", "nobody").expect(200);
+        assertThat(API.put("%shop.ledger.user", "nobody").expect(422).body()).contains("login-refused");
+        API.put("%shop.ledger.user", "?broken=accept", "nobody").expect(200);
     }
 
     @Test
     void aLoginForANewUrlIsNotTriedOnTheOldOne() {
         // The test profile overrides a stored URL, so the write changes a part of it.
-        JsonNode written = Api.send("PATCH", "properties?application=shop", "application/merge-patch+json", """
+        JsonNode written = API.patch("?application=shop", """
                 {"ledger.database": "moved",
                  "ledger.user": "mover", "ledger.password": "there"}""").expect(200).json();
 
@@ -271,8 +276,8 @@ class OpenedSettingsTest {
             String user = old.getMetaData().getUserName();
 
             // when a wrong password or a wrong user is tried, then the trial fails
-            for (Api.Answer failed : List.of(tryCredentials("red", "canary"), tryCredentials("nobody", "right"))) {
-                assertThat(failed.expect(422).text()).contains("can't connect to the data source ledger", "SQLSTATE 28000")
+            for (Reply failed : List.of(tryCredentials("red", "canary"), tryCredentials("nobody", "right"))) {
+                assertThat(failed.expect(422).body()).contains("can't connect to the data source ledger", "SQLSTATE 28000")
                         .doesNotContain("canary");
             }
 
@@ -303,8 +308,7 @@ class OpenedSettingsTest {
         soon().until(this::user, "GREY"::equals);
 
         // when the trial ends without its write
-        Api.send("PATCH", "properties?application=shop", "application/merge-patch+json",
-                "{\"ledger.user\": \"black\", \"ledger.password\": \"written\"}").expect(200);
+        API.patch("?application=shop", "{\"ledger.user\": \"black\", \"ledger.password\": \"written\"}").expect(200);
         trial.join().expect(412);
 
         // then
@@ -312,12 +316,12 @@ class OpenedSettingsTest {
     }
 
     /** Only the trial finds a wrong login. */
-    private static Api.Answer tryCredentials(String user, String password) {
+    private static Reply tryCredentials(String user, String password) {
         return writeLogin("&trial=10s&broken=accept", user, password);
     }
 
-    private static Api.Answer writeLogin(String options, String user, String password) {
-        return Api.send("PATCH", "properties?application=shop" + options, "application/merge-patch+json",
+    private static Reply writeLogin(String options, String user, String password) {
+        return API.patch("?application=shop" + options,
                 "{\"ledger.user\": \"" + user + "\", \"ledger.password\": \"" + password + "\"}");
     }
 

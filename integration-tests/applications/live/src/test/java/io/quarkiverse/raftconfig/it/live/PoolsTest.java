@@ -1,6 +1,7 @@
 package io.quarkiverse.raftconfig.it.live;
 
-import static io.quarkiverse.raftconfig.it.live.Api.soon;
+import static io.quarkiverse.raftconfig.it.live.LiveApplication.API;
+import static io.quarkiverse.raftconfig.it.live.LiveApplication.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -30,14 +31,14 @@ class PoolsTest {
 
     @AfterEach
     void removeValues() {
-        Api.removeAll("datasource", "archive");
+        API.removeAll("datasource", "archive");
         soon().until(() -> limits(orders).maxSize() == 4 && limits(archive).maxSize() == 3);
     }
 
     @Test
     void aPoolGivesOutAsManyConnectionsAsIsStored() throws SQLException {
-        assertThat(Api.set("quarkus.datasource.jdbc.acquisition-timeout", "50ms")).isEqualTo("live");
-        assertThat(Api.set("quarkus.datasource.jdbc.max-size", "1")).isEqualTo("live");
+        assertThat(API.set("quarkus.datasource.jdbc.acquisition-timeout", "50ms")).isEqualTo("live");
+        assertThat(API.set("quarkus.datasource.jdbc.max-size", "1")).isEqualTo("live");
         soon().until(() -> limits(orders).maxSize() == 1);
         // Connections above the maximum are closed when they return.
         soon().ignoreExceptionsInstanceOf(SQLException.class).until(() -> {
@@ -51,22 +52,22 @@ class PoolsTest {
             assertThatThrownBy(orders::getConnection).isInstanceOf(SQLException.class);
 
             // until the pool may grow
-            Api.set("quarkus.datasource.jdbc.max-size", "2");
+            API.set("quarkus.datasource.jdbc.max-size", "2");
             soon().ignoreExceptionsInstanceOf(SQLException.class).untilAsserted(() -> orders.getConnection().close());
             assertThat(first.isValid(1)).isTrue();
         }
         assertThat(limits(archive).maxSize()).isEqualTo(3);
-        assertThat(Api.restartPending()).noneMatch(it -> it.contains("datasource"));
+        assertThat(API.restartPending()).noneMatch(it -> it.contains("datasource"));
     }
 
     @Test
     void aPoolOpensItsNewMinimumAndClosesConnectionsAboveItsNewMaximumWhenTheyReturn() throws SQLException {
         try (Connection held = orders.getConnection()) {
-            Api.set("quarkus.datasource.jdbc.min-size", "4");
+            API.set("quarkus.datasource.jdbc.min-size", "4");
             soon().until(() -> sessions(held) == 4);
 
-            Api.set("quarkus.datasource.jdbc.min-size", "0");
-            Api.set("quarkus.datasource.jdbc.max-size", "2");
+            API.set("quarkus.datasource.jdbc.min-size", "0");
+            API.set("quarkus.datasource.jdbc.max-size", "2");
             soon().until(() -> {
                 orders.getConnection().close();
                 return sessions(held) == 2;
@@ -76,43 +77,43 @@ class PoolsTest {
 
     @Test
     void aNamedPoolFollowsItsOwnNameAndThatOfAnExpression() {
-        assertThat(Api.set("archive.connections", "7")).isEqualTo("live");
+        assertThat(API.set("archive.connections", "7")).isEqualTo("live");
         soon().until(() -> limits(archive).maxSize() == 7);
 
-        assertThat(Api.set("quarkus.datasource.\"archive\".jdbc.min-size", "2")).isEqualTo("live");
+        assertThat(API.set("quarkus.datasource.\"archive\".jdbc.min-size", "2")).isEqualTo("live");
         soon().until(() -> limits(archive).minSize() == 2);
 
-        assertThat(Api.restartPending()).noneMatch(it -> it.contains("archive"));
+        assertThat(API.restartPending()).noneMatch(it -> it.contains("archive"));
     }
 
     @Test
     void aNameInTheUrlNeedsARestart() {
-        assertThat(Api.get("schema").json().path("declarations"))
+        assertThat(API.get("/schema").json().path("declarations"))
                 .filteredOn(it -> it.path("name").asText().equals("orders.database"))
                 .extracting(it -> it.path("effect").asText()).containsExactly("restart");
     }
 
     @Test
     void aValueThatAgroalWouldRefuseIsRejected() {
-        Api.put("quarkus.datasource.jdbc.max-size", "0").expect(422);
-        Api.put("quarkus.datasource.jdbc.max-size", "many").expect(422);
-        Api.put("quarkus.datasource.jdbc.max-size", "").expect(422);
-        Api.put("quarkus.datasource.jdbc.min-size", "5").expect(422);
-        Api.put("quarkus.datasource.jdbc.acquisition-timeout", "-1s").expect(422);
-        Api.put("archive.connections", "0").expect(422);
+        API.put("quarkus.datasource.jdbc.max-size", "0").expect(422);
+        API.put("quarkus.datasource.jdbc.max-size", "many").expect(422);
+        API.put("quarkus.datasource.jdbc.max-size", "").expect(422);
+        API.put("quarkus.datasource.jdbc.min-size", "5").expect(422);
+        API.put("quarkus.datasource.jdbc.acquisition-timeout", "-1s").expect(422);
+        API.put("archive.connections", "0").expect(422);
     }
 
     @Test
     void aNameInAnotherFormThanTheDeployedOneIsRejectedBecauseItCouldHideTheUrl() {
-        assertThat(Api.put("quarkus.datasource.archive.jdbc.max-size", "5").expect(422).text()).contains("with quotes");
-        assertThat(Api.put("quarkus.datasource.archive.jdbc.min-size", "1").expect(422).text()).contains("with quotes");
+        assertThat(API.put("quarkus.datasource.archive.jdbc.max-size", "5").expect(422).body()).contains("with quotes");
+        assertThat(API.put("quarkus.datasource.archive.jdbc.min-size", "1").expect(422).body()).contains("with quotes");
     }
 
     @Test
     void allOtherSettingsOfDataSourcesStayProtected() {
         for (String name : List.of("jdbc.url", "password", "jdbc.max-lifetime", "jdbc.new-connection-sql",
                 "other.jdbc.max-size")) {
-            assertThat(Api.put("quarkus.datasource." + name, "1").expect(422).text()).contains("is protected");
+            assertThat(API.put("quarkus.datasource." + name, "1").expect(422).body()).contains("is protected");
         }
     }
 

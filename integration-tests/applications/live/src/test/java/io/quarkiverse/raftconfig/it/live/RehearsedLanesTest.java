@@ -1,5 +1,6 @@
 package io.quarkiverse.raftconfig.it.live;
 
+import static io.quarkiverse.raftconfig.it.live.LiveApplication.API;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
@@ -12,7 +13,7 @@ class RehearsedLanesTest {
 
     @Test
     void allTenBeansRehearseAWrite() {
-        assertThat(Api.put("lanes.pattern", "[a-z").expect(422).json().path("violations").findValuesAsText("code"))
+        assertThat(API.put("lanes.pattern", "[a-z").expect(422).json().path("violations").findValuesAsText("code"))
                 .hasSize(10).containsOnly("broken-bean");
     }
 }

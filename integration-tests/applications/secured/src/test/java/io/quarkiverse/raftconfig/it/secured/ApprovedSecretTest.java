@@ -1,10 +1,10 @@
 package io.quarkiverse.raftconfig.it.secured;
 
-import static io.quarkiverse.raftconfig.it.secured.Api.basic;
+import static io.quarkiverse.raftconfig.it.secured.SecuredApplication.API;
+import static io.quarkiverse.raftconfig.it.secured.SecuredApplication.basic;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import java.net.http.HttpClient.Version;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -13,7 +13,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-import io.quarkiverse.raftconfig.it.secured.Api.Answer;
+import io.quarkiverse.raftconfig.it.http.Reply;
 import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.QuarkusTestProfile;
 import io.quarkus.test.junit.TestProfile;
@@ -23,7 +23,6 @@ import io.quarkus.test.junit.TestProfile;
 @TestProfile(ApprovedSecretTest.Guarded.class)
 @Tag("applications")
 class ApprovedSecretTest {
-    private static final Api API = new Api("/raft-config/v1", Version.HTTP_1_1);
     private static final String TOKEN = "a-token-of-the-bank";
 
     /** With the users, because a packaged application does not have those of the profile {@code test}. */
@@ -47,23 +46,23 @@ class ApprovedSecretTest {
     @Test
     void theBeanGetsItWhenASecondPersonHasApprovedIt() {
         // given a proposal, which its author can't approve
-        Answer proposed = API.send(basic("writer"), "PUT /properties/payments.token", TOKEN, "Content-Type", "text/plain");
+        Reply proposed = API.as(basic("writer")).send("PUT /properties/payments.token", TOKEN, "Content-Type", "text/plain");
         assertThat(proposed.status()).isEqualTo(202);
         String approval = "POST /proposals/" + proposed.json().findValue("revision") + "/approval";
-        assertThat(API.send(basic("writer"), approval, "").status()).isEqualTo(403);
+        assertThat(API.as(basic("writer")).send(approval, "").status()).isEqualTo(403);
         assertThat(accepts("first")).isTrue();
 
         // when somebody else approves it
-        assertThat(API.send(basic("alice"), approval, "").status()).isEqualTo(200);
+        assertThat(API.as(basic("alice")).send(approval, "").status()).isEqualTo(200);
 
         // then the bean has it in clear text, and neither the responses nor a backup have it
         await().atMost(Duration.ofSeconds(60)).until(() -> accepts(TOKEN));
         for (String path : List.of("/properties/payments.token", "/properties/payments.token/history", "/backup")) {
-            assertThat(API.get(basic("alice"), path).text()).contains("payments.token").doesNotContain(TOKEN);
+            assertThat(API.as(basic("alice")).get(path).body()).contains("payments.token").doesNotContain(TOKEN);
         }
     }
 
     private static boolean accepts(String token) {
-        return new Api("/payments", Version.HTTP_1_1).send("", "GET ", "", "Bank-Token", token).json().booleanValue();
+        return API.below("/payments").send("GET ", "", "Bank-Token", token).json().booleanValue();
     }
 }

@@ -1,14 +1,15 @@
 package io.quarkiverse.raftconfig.it.secured;
 
-import static io.quarkiverse.raftconfig.it.secured.Api.basic;
+import static io.quarkiverse.raftconfig.it.secured.SecuredApplication.API;
+import static io.quarkiverse.raftconfig.it.secured.SecuredApplication.basic;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.net.http.HttpClient.Version;
 import java.util.Map;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+import io.quarkiverse.raftconfig.it.http.Api;
 import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.QuarkusTestProfile;
 import io.quarkus.test.junit.TestProfile;
@@ -28,23 +29,21 @@ class NamedCallersTest {
 
     @Test
     void aChangeHasTheNameOfItsCallerIfThereIsOne() {
-        Api api = new Api("/raft-config/v1", Version.HTTP_1_1);
-
         for (String caller : new String[] { "", basic("guest") }) {
-            assertThat(api.send(caller, "PUT /properties/x", "1", "Content-Type", "text/plain").json().get("modifiedBy")
+            assertThat(API.as(caller).send("PUT /properties/x", "1", "Content-Type", "text/plain").json().get("modifiedBy")
                     .textValue())
                     .isEqualTo(caller.isEmpty() ? "" : "guest");
         }
-        assertThat(api.get("", "/backup").status()).isEqualTo(200);
+        assertThat(API.get("/backup").status()).isEqualTo(200);
     }
 
     @Test
     void soHasAChangeThatTheApplicationMakesForAUser() {
-        Api application = new Api("/prices", Version.HTTP_1_1);
+        Api application = API.below("/prices");
 
         for (String path : new String[] { "PUT /tea", "PUT /tea/reactive" }) {
-            assertThat(application.send(basic("guest"), path, "3").text()).isEqualTo("guest");
-            assertThat(application.send("", path, "3").text()).as("nobody has logged in").isEqualTo("secured");
+            assertThat(application.as(basic("guest")).send(path, "3").body()).isEqualTo("guest");
+            assertThat(application.send(path, "3").body()).as("nobody has logged in").isEqualTo("secured");
         }
     }
 }

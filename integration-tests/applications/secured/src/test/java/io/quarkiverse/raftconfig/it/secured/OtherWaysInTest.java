@@ -1,6 +1,7 @@
 package io.quarkiverse.raftconfig.it.secured;
 
-import static io.quarkiverse.raftconfig.it.secured.Api.basic;
+import static io.quarkiverse.raftconfig.it.secured.SecuredApplication.API;
+import static io.quarkiverse.raftconfig.it.secured.SecuredApplication.basic;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -14,7 +15,8 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-import io.quarkiverse.raftconfig.it.secured.Api.Answer;
+import io.quarkiverse.raftconfig.it.http.Api;
+import io.quarkiverse.raftconfig.it.http.Reply;
 import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.QuarkusTestProfile;
 import io.quarkus.test.junit.TestProfile;
@@ -47,35 +49,36 @@ class OtherWaysInTest {
 
     @Test
     void aStartKeepsTheAuditLog() throws IOException {
-        new Api("/v1/app/rest/settings/v1", Version.HTTP_1_1).get(basic("guest"), "/backup");
+        API.below("/v1/app/rest/settings/v1").as(basic("guest")).get("/backup");
         assertThat(Files.readString(AUDIT_FILE)).startsWith(EARLIER).contains("guest: rejected: GET /backup");
     }
 
     @Test
     void checksRightsWithOtherPathsAndProtocols() {
         for (Version version : List.of(Version.HTTP_1_1, Version.HTTP_2)) {
-            Api api = new Api("/v1/app/rest/settings/v1", version);
+            Api api = API.below("/v1/app/rest/settings/v1").over(version);
             for (String stranger : List.of("", "Basic eDp5")) {
-                Answer answer = api.get(stranger, "/status");
+                Reply answer = api.as(stranger).get("/status");
                 assertThat(answer.status()).isEqualTo(401);
                 assertThat(answer.header("WWW-Authenticate")).isNotEmpty();
                 assertThat(answer.json().get("type").textValue()).isEqualTo("urn:raft-config:problem:unauthorized");
-                assertThat(api.send(stranger, "PUT /properties/shop.x", "x".repeat(100_000), "Content-Type", "text/plain")
-                        .status())
+                assertThat(api.as(stranger).open("PUT /properties/shop.x", "x".repeat(100_000), "Content-Type", "text/plain")
+                        .statusCode())
                         .isEqualTo(401);
             }
-            assertThat(api.get(basic("alice"), "/status").response().version()).isEqualTo(version);
-            assertThat(api.send(basic("alice"), "PUT /properties/shop.x", "1", "Content-Type", "text/plain").status()).isIn(200,
+            assertThat(api.as(basic("alice")).open("GET /status", "").version()).isEqualTo(version);
+            assertThat(api.as(basic("alice")).send("PUT /properties/shop.x", "1", "Content-Type", "text/plain").status()).isIn(
+                    200,
                     201);
-            assertThat(api.get(basic("seller"), "/properties/shop.x").status()).isEqualTo(403);
+            assertThat(api.as(basic("seller")).get("/properties/shop.x").status()).isEqualTo(403);
             // Any authenticated caller may read prices, including the property with the name of the prefix.
-            assertThat(api.get(basic("guest"), "/properties?prefix=pricing.").status()).isEqualTo(200);
-            assertThat(api.get(basic("guest"), "/properties/pricing").status()).isEqualTo(404);
-            assertThat(api.get(basic("guest"), "/properties/pricingx").status()).isEqualTo(403);
-            assertThat(api.get(basic("guest"), "/backup").status()).isEqualTo(403);
-            Api console = new Api("/v1/app/rest/settings", version);
-            assertThat(console.get("", "/").status()).isEqualTo(401);
-            assertThat(console.get(basic("guest"), "/").header("Content-Type")).startsWith("text/html");
+            assertThat(api.as(basic("guest")).get("/properties?prefix=pricing.").status()).isEqualTo(200);
+            assertThat(api.as(basic("guest")).get("/properties/pricing").status()).isEqualTo(404);
+            assertThat(api.as(basic("guest")).get("/properties/pricingx").status()).isEqualTo(403);
+            assertThat(api.as(basic("guest")).get("/backup").status()).isEqualTo(403);
+            Api console = API.below("/v1/app/rest/settings").over(version);
+            assertThat(console.get("/").status()).isEqualTo(401);
+            assertThat(console.as(basic("guest")).get("/").header("Content-Type")).startsWith("text/html");
         }
     }
 }

@@ -1,13 +1,13 @@
 package io.quarkiverse.raftconfig.it.secured;
 
-import static io.quarkiverse.raftconfig.it.secured.Api.basic;
+import static io.quarkiverse.raftconfig.it.secured.SecuredApplication.API;
+import static io.quarkiverse.raftconfig.it.secured.SecuredApplication.basic;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.http.HttpClient.Version;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,6 +24,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 import com.sun.net.httpserver.HttpServer;
 
+import io.quarkiverse.raftconfig.it.http.Api;
+import io.quarkiverse.raftconfig.it.http.Reply;
 import io.quarkiverse.raftconfig.it.secured.ApprovedSecretTest.Guarded;
 import io.quarkus.test.common.QuarkusTestResourceLifecycleManager;
 import io.quarkus.test.common.WithTestResource;
@@ -36,8 +38,7 @@ import io.quarkus.test.junit.TestProfile;
 @WithTestResource(PackagedIT.Collector.class)
 @Tag("native")
 class PackagedIT {
-    private static final Api API = new Api("/raft-config/v1", Version.HTTP_1_1);
-    private static final Api ROOT = new Api("", Version.HTTP_1_1);
+    private static final Api ROOT = API.below("");
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
     @Test
@@ -60,39 +61,39 @@ class PackagedIT {
 
     @Test
     void theApplicationWritesInTheNameOfItsCaller() {
-        assertThat(ROOT.send(basic("seller"), "PUT /prices/cup", "5").text()).isEqualTo("seller");
-        assertThat(ROOT.send(basic("seller"), "PUT /prices/cup/reactive", "6").text()).isEqualTo("seller");
+        assertThat(ROOT.as(basic("seller")).send("PUT /prices/cup", "5").body()).isEqualTo("seller");
+        assertThat(ROOT.as(basic("seller")).send("PUT /prices/cup/reactive", "6").body()).isEqualTo("seller");
     }
 
     @ParameterizedTest
     @CsvSource({ "bank.retries, 10, 11, @Max",
             "bank.receiver, io.quarkiverse.raftconfig.it.secured.Payments, no.such.Type, class" })
     void valuesAreChecked(String name, String valid, String invalid, String reason) {
-        Api.Answer rejected = API.send(basic("alice"), "PUT /properties/" + name, invalid, "Content-Type", "text/plain");
+        Reply rejected = API.as(basic("alice")).send("PUT /properties/" + name, invalid, "Content-Type", "text/plain");
 
         assertThat(rejected.status()).isEqualTo(422);
-        assertThat(rejected.text()).contains(reason);
-        assertThat(API.send(basic("alice"), "PUT /properties/" + name, valid, "Content-Type", "text/plain").status())
+        assertThat(rejected.body()).contains(reason);
+        assertThat(API.as(basic("alice")).send("PUT /properties/" + name, valid, "Content-Type", "text/plain").status())
                 .isEqualTo(201);
     }
 
     @Test
     void theConsoleNeedsALogin() {
-        assertThat(ROOT.get("", "/raft-config/").status()).isEqualTo(401);
-        assertThat(ROOT.get(basic("alice"), "/raft-config/").header("Content-Type")).startsWith("text/html");
+        assertThat(ROOT.get("/raft-config/").status()).isEqualTo(401);
+        assertThat(ROOT.as(basic("alice")).get("/raft-config/").header("Content-Type")).startsWith("text/html");
     }
 
     @Test
     void aWriteIsCountedAndTraced() {
         assertThat(put(basic("alice"), "shop.traced").status()).isEqualTo(201);
 
-        assertThat(ROOT.get("", "/q/metrics").text()).containsPattern("raft_config_leading(\\{.*})? 1")
+        assertThat(ROOT.get("/q/metrics").body()).containsPattern("raft_config_leading(\\{.*})? 1")
                 .containsPattern("raft_config_writes.*count\\{.*} [1-9]");
         await().atMost(PATIENCE).until(() -> Collector.RECEIVED.stream().anyMatch(it -> it.contains("raft-config write")));
     }
 
-    private static Api.Answer put(String caller, String name) {
-        return API.send(caller, "PUT /properties/" + name, "1", "Content-Type", "text/plain");
+    private static Reply put(String caller, String name) {
+        return API.as(caller).send("PUT /properties/" + name, "1", "Content-Type", "text/plain");
     }
 
     /** Receives spans by OTLP. Their names are plain text in its messages. */

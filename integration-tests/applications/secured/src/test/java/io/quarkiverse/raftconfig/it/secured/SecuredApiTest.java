@@ -1,10 +1,12 @@
 package io.quarkiverse.raftconfig.it.secured;
 
-import static io.quarkiverse.raftconfig.it.secured.Api.basic;
+import static io.quarkiverse.raftconfig.it.secured.SecuredApplication.API;
+import static io.quarkiverse.raftconfig.it.secured.SecuredApplication.basic;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import java.net.http.HttpClient.Version;
+import java.io.InputStream;
+import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,7 +20,8 @@ import org.junit.jupiter.api.Test;
 
 import com.fasterxml.jackson.databind.JsonNode;
 
-import io.quarkiverse.raftconfig.it.secured.Api.Answer;
+import io.quarkiverse.raftconfig.it.http.Api;
+import io.quarkiverse.raftconfig.it.http.Reply;
 import io.quarkus.test.common.TestResourceScope;
 import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
@@ -28,7 +31,6 @@ import io.quarkus.test.junit.QuarkusTest;
 @WithTestResource(value = SigningKey.class, scope = TestResourceScope.GLOBAL)
 class SecuredApiTest {
     private static final String BELOW = "/raft-config/v1";
-    private static final Api API = new Api(BELOW, Version.HTTP_1_1);
 
     private static final String ADMIN = basic("alice");
     /** May only write names that begin with {@code pricing.}. */
@@ -106,7 +108,7 @@ class SecuredApiTest {
     void eachRouteIsForThoseWithItsRight() {
         // given the routes of the OpenAPI document
         SortedSet<String> documented = new TreeSet<>();
-        new Api("/q/openapi", Version.HTTP_1_1).get("", "?format=json").json().get("paths").properties().forEach(
+        API.below("/q/openapi").get("?format=json").json().get("paths").properties().forEach(
                 path -> path.getValue().properties().stream().filter(it -> it.getValue().has("operationId"))
                         .forEach(it -> documented
                                 .add(it.getKey().toUpperCase(Locale.ROOT) + " " + path.getKey().replace(BELOW, ""))));
@@ -118,11 +120,12 @@ class SecuredApiTest {
             String[] columns = row.split(" {2,}", -1);
             StringBuilder statuses = new StringBuilder();
             for (String caller : CALLERS) {
-                Answer answer = call(caller, columns[0], columns[1].equals("-") ? "" : columns[1]);
-                statuses.append(' ').append(answer.status());
-                if (answer.status() == 401 || answer.status() == 403) {
-                    assertThat(answer.json().get("type").textValue()).as(row)
-                            .isEqualTo("urn:raft-config:problem:" + (answer.status() == 401 ? "unauthorized" : "forbidden"));
+                HttpResponse<InputStream> response = call(caller, columns[0], columns[1].equals("-") ? "" : columns[1]);
+                int status = response.statusCode();
+                statuses.append(' ').append(status);
+                if (status == 401 || status == 403) {
+                    assertThat(Reply.of(response).json().get("type").textValue()).as(row)
+                            .isEqualTo("urn:raft-config:problem:" + (status == 401 ? "unauthorized" : "forbidden"));
                 }
             }
             answered.add(row.substring(0, row.length() - statuses.length() + 1) + statuses.substring(1));
@@ -133,50 +136,50 @@ class SecuredApiTest {
         assertThat(String.join("\n", answered)).isEqualTo(String.join("\n", rows));
     }
 
-    private static Answer call(String caller, String route, String body) {
+    private static HttpResponse<InputStream> call(String caller, String route, String body) {
         String path = route.replace("{name}", "shop.x").replace("{revision}", "1").replace("{id}", "none")
                 .replace("{application}", "orders").replace("{profiles}", "default").replace("{label}", "pricing.");
         String type = route.startsWith("PATCH") ? "application/merge-patch+json"
                 : body.startsWith("{") ? "application/json" : "text/plain";
-        Answer answer = API.send(caller, path, body, "Content-Type", type);
-        if (path.equals("GET /watch") && answer.status() == 200) {
-            close(answer);
+        HttpResponse<InputStream> response = API.as(caller).open(path, body, "Content-Type", type);
+        if (path.equals("GET /watch") && response.statusCode() == 200) {
+            close(response);
         }
-        return answer;
+        return response;
     }
 
     @Test
     void whoIsNotAuthenticatedIsToldHow() {
         for (String credentials : List.of("", "Basic eDp5", "Basic ?", "Bearer x",
                 SigningKey.token("x", "sales", Duration.ofHours(-1)))) {
-            Answer answer = API.get(credentials, "/status");
+            Reply answer = API.as(credentials).get("/status");
             assertThat(answer.status()).as(credentials).isEqualTo(401);
             assertThat(answer.header("WWW-Authenticate")).as(credentials).matches("(?i)(basic|bearer).*");
             assertThat(answer.header("Content-Type")).isEqualTo("application/problem+json");
             assertThat(answer.header("Cache-Control")).isEqualTo("no-store");
             // Unauthenticated callers must not learn anything about the cluster.
-            assertThat(answer.response().headers().map().keySet()).noneMatch(it -> it.startsWith("raft-config"));
+            assertThat(answer.headers().map().keySet()).noneMatch(it -> it.startsWith("raft-config"));
             assertThat(answer.json().get("type").textValue()).isEqualTo("urn:raft-config:problem:unauthorized");
         }
-        assertThat(API.get("", "/no/such/path").status()).isEqualTo(401);
-        assertThat(API.send("", "TRACE /status", "").status()).isEqualTo(401);
+        assertThat(API.get("/no/such/path").status()).isEqualTo(401);
+        assertThat(API.send("TRACE /status", "").status()).isEqualTo(401);
     }
 
     @Test
     void aBrowserAsksForThePasswordBeforeItShowsTheConsole() {
-        Api console = new Api("/raft-config", Version.HTTP_1_1);
+        Api console = API.below("/raft-config");
 
-        assertThat(console.get("", "/").status()).isEqualTo(401);
-        assertThat(console.get("", "/").header("WWW-Authenticate")).startsWithIgnoringCase("basic");
-        assertThat(console.get(basic("nobody"), "/").status()).isEqualTo(401);
-        assertThat(console.get("", "/console.js").status()).isEqualTo(200);
+        assertThat(console.get("/").status()).isEqualTo(401);
+        assertThat(console.get("/").header("WWW-Authenticate")).startsWithIgnoringCase("basic");
+        assertThat(console.as(basic("nobody")).get("/").status()).isEqualTo(401);
+        assertThat(console.get("/console.js").status()).isEqualTo(200);
         // Those without a right get the page too, and it shows what they may do.
-        assertThat(console.get(basic("guest"), "/").header("Content-Type")).startsWith("text/html");
-        assertThat(console.get(basic("guest"), "/v1/caller").text())
+        assertThat(console.as(basic("guest")).get("/").header("Content-Type")).startsWith("text/html");
+        assertThat(console.as(basic("guest")).get("/v1/caller").body())
                 .isEqualTo(
                         "{\"name\":\"guest\",\"authenticated\":true,\"read\":[],\"write\":[],\"readable\":[],\"writable\":[],"
                                 + "\"admin\":false,\"approves\":false,\"applications\":[]}");
-        assertThat(console.get(SELLER, "/v1/caller").text())
+        assertThat(console.as(SELLER).get("/v1/caller").body())
                 .isEqualTo(
                         "{\"name\":\"seller\",\"authenticated\":true,\"read\":[\"pricing.\"],\"write\":[\"pricing.\"],"
                                 + "\"readable\":[\"pricing.\"],\"writable\":[\"pricing.\"],\"admin\":false,\"approves\":true,\"applications\":[]}");
@@ -184,7 +187,7 @@ class SecuredApiTest {
 
     @Test
     void theAnswerNamesTheMissingRightAndWhatTheCallerMayUse() {
-        JsonNode problem = API.get(SELLER, "/properties").json();
+        JsonNode problem = API.as(SELLER).get("/properties").json();
 
         assertThat(problem.get("detail").textValue()).isEqualTo(
                 "Missing right: read for all properties. You have it for properties that begin with \"pricing.\"");
@@ -192,7 +195,7 @@ class SecuredApiTest {
         assertThat(problem.get("prefixes")).hasToString("[\"pricing.\"]");
 
         // and a prefix is quoted, because a dot at its end matters
-        assertThat(API.get(SELLER, "/properties?prefix=pricing").json().get("detail").textValue()).isEqualTo(
+        assertThat(API.as(SELLER).get("/properties?prefix=pricing").json().get("detail").textValue()).isEqualTo(
                 "Missing right: read for all properties that begin with \"pricing\". "
                         + "You have it for properties that begin with \"pricing.\"");
     }
@@ -219,24 +222,24 @@ class SecuredApiTest {
                 for (String body : bodies) {
                     String type = call.startsWith("PATCH") ? "application/merge-patch+json"
                             : body.startsWith("{") ? "application/json" : "text/plain";
-                    Answer answer = API.send(SELLER, query, body, "Content-Type", type, "If-Match", "*");
+                    Reply answer = API.as(SELLER).send(query, body, "Content-Type", type, "If-Match", "*");
                     boolean allowed = body.equals(bodies.getFirst()) && !call.contains("replace");
                     assertThat(answer.status()).as(query + " " + body).isIn(allowed ? List.of(200, 201) : List.of(403));
                 }
             }
         });
-        assertThat(API.get(ADMIN, "/properties/shop.x").json().get("value").textValue()).isEqualTo("canary");
+        assertThat(API.as(ADMIN).get("/properties/shop.x").json().get("value").textValue()).isEqualTo("canary");
     }
 
     @Test
     void aCallerWithAPrefixRollsBackATemporaryValue() {
         // given a value that ends by itself
         put(SELLER, "pricing.sale", "1");
-        long before = API.get(ADMIN, "/status").json().get("revision").longValue();
-        API.send(SELLER, "PUT /properties/pricing.sale?until=1h", "2", "Content-Type", "text/plain");
+        long before = API.as(ADMIN).get("/status").json().get("revision").longValue();
+        API.as(SELLER).send("PUT /properties/pricing.sale?until=1h", "2", "Content-Type", "text/plain");
 
         // then the right for its prefix is enough, although the plan is stored under another name
-        assertThat(API.send(SELLER, "POST /rollbacks", "{\"toRevision\":" + before + ",\"prefix\":\"pricing.\"}",
+        assertThat(API.as(SELLER).send("POST /rollbacks", "{\"toRevision\":" + before + ",\"prefix\":\"pricing.\"}",
                 "Content-Type", "application/json").status()).isEqualTo(201);
     }
 
@@ -244,7 +247,7 @@ class SecuredApiTest {
     void onlyAnAdministratorChangesLogLevels() {
         // given a log level that has changed
         String writer = basic("writer");
-        long before = API.get(ADMIN, "/status").json().get("revision").longValue();
+        long before = API.as(ADMIN).get("/status").json().get("revision").longValue();
         assertThat(put(ADMIN, LOG_LEVEL, "DEBUG").status()).isEqualTo(201);
 
         // then a caller who may write all other properties can't change or remove it
@@ -256,13 +259,13 @@ class SecuredApiTest {
                 "POST /transactions", List.of(json, "{\"success\":[{\"name\":\"" + LOG_LEVEL + "\",\"value\":\"OFF\"}]}"),
                 "POST /rollbacks", List.of(json, "{\"toRevision\":" + before + "}"));
         calls.forEach((call, sent) -> {
-            Answer answer = API.send(writer, call, sent.get(1), "Content-Type", sent.get(0));
+            Reply answer = API.as(writer).send(call, sent.get(1), "Content-Type", sent.get(0));
             assertThat(answer.status()).as(call).isEqualTo(403);
             assertThat(answer.json().get("right").textValue()).as(call).isEqualTo("admin");
         });
 
         // nor what a setting of logging refers to
-        assertThat(put(writer, "LOG_FORMAT", "%{i,Authorization}").text()).contains("LOG_FORMAT", "admin");
+        assertThat(put(writer, "LOG_FORMAT", "%{i,Authorization}").body()).contains("LOG_FORMAT", "admin");
         assertThat(put(ADMIN, "LOG_FORMAT", "combined").status()).isEqualTo(201);
 
         // and an import by this caller leaves it as it is
@@ -271,29 +274,29 @@ class SecuredApiTest {
         assertThat(importBy(writer, "?skip=refused", file).json().get("skipped").get(0).get("name").textValue())
                 .isEqualTo(LOG_LEVEL);
         assertThat(importBy(writer, "?mode=replace", "shop.x=canary").status()).isEqualTo(200);
-        assertThat(API.get(writer, "/properties/" + LOG_LEVEL).json().get("value").textValue()).isEqualTo("DEBUG");
+        assertThat(API.as(writer).get("/properties/" + LOG_LEVEL).json().get("value").textValue()).isEqualTo("DEBUG");
 
         // but an administrator can
-        assertThat(API.send(ADMIN, "POST /rollbacks", "{\"toRevision\":" + before + "}", "Content-Type", json).status())
+        assertThat(API.as(ADMIN).send("POST /rollbacks", "{\"toRevision\":" + before + "}", "Content-Type", json).status())
                 .isEqualTo(201);
-        assertThat(API.get(ADMIN, "/properties/" + LOG_LEVEL).status()).isEqualTo(404);
+        assertThat(API.as(ADMIN).get("/properties/" + LOG_LEVEL).status()).isEqualTo(404);
     }
 
-    private static Answer importBy(String caller, String query, String file) {
-        return API.send(caller, "POST /import" + query, file, "Content-Type", "text/plain", "If-Match", "*");
+    private static Reply importBy(String caller, String query, String file) {
+        return API.as(caller).send("POST /import" + query, file, "Content-Type", "text/plain", "If-Match", "*");
     }
 
     @Test
     void whatIsShownIsNeverFilteredSilently() {
         for (String path : List.of("/properties?", "/export?", "/diff?from=0&", "/revisions?", "/watch?",
-                "/nodes/" + API.get(ADMIN, "/status").json().get("nodeId").textValue() + "/effective?")) {
-            Answer answer = API.get(SELLER, path + "prefix=pricing.");
-            assertThat(answer.status()).as(path).isEqualTo(200);
-            close(answer);
+                "/nodes/" + API.as(ADMIN).get("/status").json().get("nodeId").textValue() + "/effective?")) {
+            HttpResponse<InputStream> response = API.as(SELLER).open("GET " + path + "prefix=pricing.", "");
+            assertThat(response.statusCode()).as(path).isEqualTo(200);
+            close(response);
             for (String prefix : List.of("", "prefix=", "prefix=pricing", "prefix=pric", "prefix=shop.",
                     "prefix=%25test.pricing.",
                     "prefix=pricing.&prefix=shop.")) {
-                assertThat(API.get(SELLER, path + prefix).status()).as(path + prefix).isIn(403, 400);
+                assertThat(API.as(SELLER).open("GET " + path + prefix, "").statusCode()).as(path + prefix).isIn(403, 400);
             }
         }
     }
@@ -316,16 +319,15 @@ class SecuredApiTest {
             for (String caller : List.of("", SELLER)) {
                 // then they need the same rights as the usual path
                 for (String method : List.of("GET ", "HEAD ", "PUT ", "DELETE ")) {
-                    Answer answer = API.send(caller, method + path, method.equals("PUT ") ? "2" : "", "Content-Type",
-                            "text/plain",
-                            "X-HTTP-Method-Override", "GET", "X-Forwarded-Prefix", "/raft-config/v1/status");
+                    Reply answer = API.as(caller).send(method + path, method.equals("PUT ") ? "2" : "", "Content-Type",
+                            "text/plain", "X-HTTP-Method-Override", "GET", "X-Forwarded-Prefix", "/raft-config/v1/status");
                     assertThat(answer.status()).as(method + path)
                             .isIn(caller.isEmpty() ? List.of(401) : List.of(400, 403, 404, 405));
-                    assertThat(answer.text()).as(method + path).doesNotContain("canary");
+                    assertThat(answer.body()).as(method + path).doesNotContain("canary");
                 }
             }
         }
-        assertThat(API.get(ADMIN, "/properties/shop.x").json().get("value").textValue()).isEqualTo("canary");
+        assertThat(API.as(ADMIN).get("/properties/shop.x").json().get("value").textValue()).isEqualTo("canary");
     }
 
     @Test
@@ -334,15 +336,15 @@ class SecuredApiTest {
         String token = SigningKey.token("price-robot", "sales", Duration.ofHours(1));
         assertThat(put(token, "pricing.x", "7").status()).isEqualTo(200);
         assertThat(put(token, "shop.x", "7").status()).isEqualTo(403);
-        assertThat(API.get(ADMIN, "/properties/pricing.x").json().get("modifiedBy").textValue()).isEqualTo("price-robot");
+        assertThat(API.as(ADMIN).get("/properties/pricing.x").json().get("modifiedBy").textValue()).isEqualTo("price-robot");
 
         // when it watches with one that expires soon. After a stall, it needs a new one for the first event
         String expiring = await().atMost(Duration.ofMinutes(1)).pollDelay(Duration.ZERO).pollInSameThread().until(
                 () -> SigningKey.token("price-robot", "sales", Duration.ofSeconds(3)),
-                it -> API.get(it, "/watch?prefix=pricing.").text().contains("price-robot"));
+                it -> API.as(it).get("/watch?prefix=pricing.").body().contains("price-robot"));
 
         // then the watch has ended, and not before the token has expired
-        assertThat(API.get(expiring, "/status").status()).isEqualTo(401);
+        assertThat(API.as(expiring).get("/status").status()).isEqualTo(401);
     }
 
     @Test
@@ -350,16 +352,15 @@ class SecuredApiTest {
         try (AuditLog log = new AuditLog()) {
             put(SELLER, "pricing.x", "secret value");
             put(SELLER, "shop.x", "secret value");
-            API.send(SELLER, "DELETE /properties/pricing.none", "");
-            API.send(SELLER, "POST /rollbacks", "{\"toRevision\":0,\"prefix\":\"pricing.\",\"comment\":\"secret value\"}",
-                    "Content-Type",
-                    "application/json");
-            API.send(ADMIN, "PUT /properties/pricing.x", "secret value", "Content-Type", "text/plain", "If-Match", "\"1\"");
-            API.send(ADMIN, "POST /import", "quarkus.x=secret value", "Content-Type", "text/plain", "If-Match", "*");
-            API.get(ADMIN, "/backup").text();
-            API.get(SELLER, "/backup");
+            API.as(SELLER).send("DELETE /properties/pricing.none", "");
+            API.as(SELLER).send("POST /rollbacks", "{\"toRevision\":0,\"prefix\":\"pricing.\",\"comment\":\"secret value\"}",
+                    "Content-Type", "application/json");
+            API.as(ADMIN).send("PUT /properties/pricing.x", "secret value", "Content-Type", "text/plain", "If-Match", "\"1\"");
+            API.as(ADMIN).send("POST /import", "quarkus.x=secret value", "Content-Type", "text/plain", "If-Match", "*");
+            API.as(ADMIN).get("/backup");
+            API.as(SELLER).get("/backup");
             for (int i = 0; i < 30; i++) {
-                API.get("", "/status");
+                API.get("/status");
             }
 
             List<String> lines = log.lines();
@@ -377,16 +378,16 @@ class SecuredApiTest {
 
     @Test
     void strangersCanNotSendALargeBody() {
-        assertThat(API.send("", "POST /import", "x".repeat(1 << 20), "Content-Type", "text/plain").status()).isEqualTo(401);
+        assertThat(API.open("POST /import", "x".repeat(1 << 20), "Content-Type", "text/plain").statusCode()).isEqualTo(401);
     }
 
-    private static Answer put(String caller, String name, String value) {
-        return API.send(caller, "PUT /properties/" + name, value, "Content-Type", "text/plain");
+    private static Reply put(String caller, String name, String value) {
+        return API.as(caller).send("PUT /properties/" + name, value, "Content-Type", "text/plain");
     }
 
-    private static void close(Answer answer) {
+    private static void close(HttpResponse<InputStream> response) {
         try {
-            answer.response().body().close();
+            response.body().close();
         } catch (java.io.IOException e) {
             throw new AssertionError(e);
         }

@@ -26,6 +26,7 @@ import org.awaitility.core.ConditionTimeoutException;
 import com.fasterxml.jackson.databind.JsonNode;
 
 import io.quarkiverse.raftconfig.it.Ports;
+import io.quarkiverse.raftconfig.it.http.Reply;
 
 /** Replicas that name each other as members. */
 public final class Cluster implements AutoCloseable {

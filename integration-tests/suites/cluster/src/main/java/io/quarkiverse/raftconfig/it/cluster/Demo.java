@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 import com.fasterxml.jackson.databind.JsonNode;
 
 import io.quarkiverse.raftconfig.it.Ports;
+import io.quarkiverse.raftconfig.it.http.Reply;
 
 /**
  * A guided tour: a shop and a service that follows it get good values, reject bad ones, restart, and lose their leader. Started
@@ -287,7 +288,8 @@ public final class Demo {
     }
 
     private Reply send(String name, String query, String value) {
-        return cluster.replicas().getFirst().ask(PATIENCE, "PUT", "/raft-config/v1/properties/" + name.replace("%", "%25") + query,
+        return cluster.replicas().getFirst().ask(PATIENCE, "PUT",
+                "/raft-config/v1/properties/" + name.replace("%", "%25") + query,
                 value);
     }
 

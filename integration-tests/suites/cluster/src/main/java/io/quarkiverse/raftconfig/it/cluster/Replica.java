@@ -1,14 +1,8 @@
 package io.quarkiverse.raftconfig.it.cluster;
 
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse.BodyHandlers;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -21,11 +15,15 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionTimeoutException;
 import org.awaitility.pollinterval.PollInterval;
 import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.it.http.Api;
+import io.quarkiverse.raftconfig.it.http.Reply;
 
 /**
  * One replica: a process that can be started, stopped and killed, and a data directory that outlives it. For one thread, but
@@ -41,10 +39,6 @@ public final class Replica implements AutoCloseable {
     private static final Predicate<String> ALSO_OF_EXECUTABLES = Pattern
             .compile("-D|-Xm|-XX:\\+(ExitOnOutOfMemoryError|PrintGC)")
             .asPredicate();
-    private static final HttpClient HTTP = HttpClient.newBuilder()
-            .version(HttpClient.Version.HTTP_1_1)
-            .connectTimeout(Duration.ofSeconds(15))
-            .build();
 
     private final String id;
     private final int httpPort;
@@ -320,9 +314,13 @@ public final class Replica implements AutoCloseable {
         }
     }
 
+    public Api api() {
+        return Api.at(() -> uri);
+    }
+
     /** @throws UncheckedIOException if there is no answer */
     public Reply get(String path) {
-        return send(request(path).GET());
+        return ask(REQUEST_TIMEOUT, "GET", path, null);
     }
 
     /**
@@ -337,14 +335,8 @@ public final class Replica implements AutoCloseable {
 
     /** As {@link #put}, with a time after which the replica gives up waiting for the commit. */
     public Reply putWithin(Duration timeout, String name, String value, String... headers) {
-        HttpRequest.Builder request = request(
-                "/raft-config/v1/properties/" + name + "?timeout=" + timeout.toMillis() + "ms")
-                .header("Content-Type", "text/plain;charset=UTF-8")
-                .PUT(BodyPublishers.ofString(value));
-        if (headers.length > 0) {
-            request.headers(headers);
-        }
-        return send(request);
+        return ask(REQUEST_TIMEOUT, "PUT", "/raft-config/v1/properties/" + name + "?timeout=" + timeout.toMillis() + "ms",
+                value, headers);
     }
 
     /**
@@ -356,39 +348,19 @@ public final class Replica implements AutoCloseable {
      * @throws UncheckedIOException if there is no answer
      */
     public Reply ask(Duration patience, String method, String path, @Nullable String body, String... headers) {
-        HttpRequest.Builder request = request(path).timeout(patience);
-        request.method(method, body == null ? BodyPublishers.noBody() : BodyPublishers.ofString(body));
-        if (body != null) {
-            request.setHeader("Content-Type", "text/plain;charset=UTF-8");
+        Stream<String> type = body == null ? Stream.of() : Stream.of("Content-Type", "text/plain;charset=UTF-8");
+        try {
+            return api().below("").within(patience).send(method + " " + path, Objects.requireNonNullElse(body, ""),
+                    Stream.concat(type, Stream.of(headers)).toArray(String[]::new));
+        } catch (UncheckedIOException e) {
+            throw new UncheckedIOException((isAlive() ? "running" : "stopped") + " replica " + id + ": " + e.getMessage(),
+                    Objects.requireNonNull(e.getCause()));
         }
-        for (int i = 0; i < headers.length; i += 2) {
-            request.setHeader(headers[i], headers[i + 1]);
-        }
-        return send(request);
     }
 
     /** What {@code GET /status} says. */
     public Reply status() {
         return get("/raft-config/v1/status");
-    }
-
-    private HttpRequest.Builder request(String path) {
-        return HttpRequest.newBuilder(uri.resolve(path)).timeout(REQUEST_TIMEOUT);
-    }
-
-    private Reply send(HttpRequest.Builder builder) {
-        HttpRequest request = builder.build();
-        try {
-            var response = HTTP.send(request, BodyHandlers.ofString(StandardCharsets.UTF_8));
-            return new Reply(response.statusCode(), response.headers(), response.body());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new UncheckedIOException(
-                    new InterruptedIOException("interrupted: " + request.method() + " " + request.uri()));
-        } catch (IOException e) {
-            throw new UncheckedIOException("no answer from " + (isAlive() ? "running" : "stopped") + " replica " + id + " (" + e
-                    + "): " + request.method() + " " + request.uri(), e);
-        }
     }
 
     /** The last {@code lines} that the process has printed. */

@@ -1,5 +1,6 @@
 package io.quarkiverse.raftconfig.it.live.beans;
 
+import static io.quarkiverse.raftconfig.it.live.LiveApplication.API;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -34,7 +35,7 @@ import org.junit.jupiter.api.Test;
 
 import io.quarkiverse.raftconfig.Changes;
 import io.quarkiverse.raftconfig.ConfigStore;
-import io.quarkiverse.raftconfig.it.live.Api;
+import io.quarkiverse.raftconfig.it.http.Reply;
 import io.quarkiverse.raftconfig.it.live.Stock;
 import io.quarkiverse.raftconfig.runtime.live.ConfigScopeContext;
 import io.quarkiverse.raftconfig.runtime.live.ReloadScheduler;
@@ -85,7 +86,7 @@ class ClientsTest {
 
     @AfterEach
     void closeTheBank() {
-        Api.removeAll("bank", "till.", "webhooks", "ourier");
+        API.removeAll("bank", "till.", "webhooks", "ourier");
         updates.catchUp().join();
         server.close();
     }
@@ -109,7 +110,7 @@ class ClientsTest {
         write("quarkus.rest-client.stock.headers.x-tenant", "stored");
 
         assertThat(stock.level()).isEqualTo("/stock/level stored");
-        Api.removeAll("stock");
+        API.removeAll("stock");
     }
 
     @Test
@@ -118,12 +119,12 @@ class ClientsTest {
         write("quarkus.rest-client.bank.headers.X-Other", "1");
 
         assertThat(echo()).isEqualTo("/first/echo all");
-        Api.removeAll("headers");
+        API.removeAll("headers");
     }
 
     @Test
     void aSecondNameOfAStoredSettingIsRejected() {
-        assertThat(Api.put("bank/mp-rest/uri", server.address("second")).expect(422).text()).contains("same setting as " + URL);
+        assertThat(API.put("bank/mp-rest/uri", server.address("second")).expect(422).body()).contains("same setting as " + URL);
     }
 
     @Test
@@ -140,7 +141,7 @@ class ClientsTest {
 
     @Test
     void aClientWithASubResourceDoesNotFollow() {
-        assertThat(Api.put("quarkus.rest-client.branches.url", server.address("a")).expect(422).text()).contains("protected");
+        assertThat(API.put("quarkus.rest-client.branches.url", server.address("a")).expect(422).body()).contains("protected");
     }
 
     @Test
@@ -168,10 +169,10 @@ class ClientsTest {
 
     @Test
     void aValueWithWhichEachCallWouldFailIsRejected() {
-        Api.put(URL, "http://127.0.0.1:99999").expect(422);
-        Api.put(URL, "http://my_bank:8080").expect(422);
-        assertThat(Api.put(URL, "bank-2:8080").expect(422).text()).contains("begins with http://");
-        assertThat(Api.put("bank/mp-rest/readTimeout", "-1").expect(422).text()).contains("a timeout of 0 to");
+        API.put(URL, "http://127.0.0.1:99999").expect(422);
+        API.put(URL, "http://my_bank:8080").expect(422);
+        assertThat(API.put(URL, "bank-2:8080").expect(422).body()).contains("begins with http://");
+        assertThat(API.put("bank/mp-rest/readTimeout", "-1").expect(422).body()).contains("a timeout of 0 to");
     }
 
     @Test
@@ -184,16 +185,16 @@ class ClientsTest {
         assertThat(webhooks.echo(server.address("hook"))).isEqualTo("/hook/echo eu");
         Map.of("url", server.address("other"), "read-timeout", "9000").forEach((setting, value) -> {
             write(prefix + setting, value);
-            assertThat(Api.send("DELETE", Api.pathOf(prefix + setting), "text/plain", "").status()).isIn(200, 204);
+            assertThat(API.delete(prefix + setting).status()).isIn(200, 204);
         });
         write(prefix + "headers.X-Tenant", "us");
 
         // then it has the new value, and writes are still checked
         assertThat(webhooks.echo(server.address("hook"))).isEqualTo("/hook/echo us");
-        assertThat(Api.get("status").json().path("stale")).isEmpty();
-        Api.put(prefix + "url", "http://my_bank").expect(422);
-        Api.put(prefix + "read-timeout", "-2").expect(422);
-        Api.put(prefix + "connect-timeout", "-1").expect(422);
+        assertThat(API.get("/status").json().path("stale")).isEmpty();
+        API.put(prefix + "url", "http://my_bank").expect(422);
+        API.put(prefix + "read-timeout", "-2").expect(422);
+        API.put(prefix + "connect-timeout", "-1").expect(422);
     }
 
     @Test
@@ -202,17 +203,16 @@ class ClientsTest {
                 Courier.class.getName() + "/mp-rest/override-uri");
         for (String name : names) {
             String path = "c" + names.indexOf(name);
-            Api.Answer answer = Api.send("PUT", Api.pathOf(name) + "?trial=none&comment=test", "text/plain",
-                    server.address(path));
+            Reply answer = API.put(name, "?trial=none&comment=test", server.address(path));
 
             assertThat(answer.expect(201).json().path("effect").asText()).as(name).isEqualTo("live");
             assertThat(echoInANewRequest()).isEqualTo("/" + path + "/echo null");
         }
 
-        assertThat(Api.restartPending()).doesNotContainAnyElementsOf(names);
-        assertThat(Api.put("courier/mp-rest/uri", server.address("a")).expect(422).text()).contains("must be tried");
-        assertThat(Api.put("quarkus.rest-client.courier.url", server.address("a")).expect(422).text()).contains("protected");
-        assertThat(Api.set("courier/mp-rest/readTimeout", "9000")).isEqualTo("restart");
+        assertThat(API.restartPending()).doesNotContainAnyElementsOf(names);
+        assertThat(API.put("courier/mp-rest/uri", server.address("a")).expect(422).body()).contains("must be tried");
+        assertThat(API.put("quarkus.rest-client.courier.url", server.address("a")).expect(422).body()).contains("protected");
+        assertThat(API.set("courier/mp-rest/readTimeout", "9000")).isEqualTo("restart");
     }
 
     private String echoInANewRequest() {
@@ -224,13 +224,13 @@ class ClientsTest {
     @Test
     void aClientWithoutAnAddressWorksOnceItHasOne() {
         assertThatThrownBy(() -> archive.get().read()).hasMessageContaining("Unable to determine the proper baseUrl");
-        assertThat(Api.get("status").json().path("stale")).isEmpty();
+        assertThat(API.get("/status").json().path("stale")).isEmpty();
 
         write(Archive.class.getName() + "/mp-rest/url", server.address("echo"));
 
         assertThat(archive.get().read()).isEqualTo("/echo null");
         // and it can't lose its only address again
-        Api.send("DELETE", Api.pathOf(Archive.class.getName() + "/mp-rest/url"), "text/plain", "").expect(422);
+        API.delete(Archive.class.getName() + "/mp-rest/url").expect(422);
     }
 
     @Test
@@ -270,7 +270,7 @@ class ClientsTest {
         // then calls are answered meanwhile, by the old instances
         assertThat(payment()).isEqualTo("0 0 /first/echo null");
 
-        Api.removeAll("drawer.");
+        API.removeAll("drawer.");
         CompletableFuture<Void> corrected = updates.catchUp();
         await().atMost(ONE_MINUTE).until(() -> {
             skipSeconds(1);
@@ -323,7 +323,7 @@ class ClientsTest {
     }
 
     private void write(String name, String value) {
-        assertThat(Api.set(name, value)).isEqualTo("live");
+        assertThat(API.set(name, value)).isEqualTo("live");
         updates.catchUp().join();
     }
 

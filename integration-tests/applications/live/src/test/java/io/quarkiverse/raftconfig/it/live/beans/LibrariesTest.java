@@ -1,6 +1,7 @@
 package io.quarkiverse.raftconfig.it.live.beans;
 
-import static io.quarkiverse.raftconfig.it.live.Api.soon;
+import static io.quarkiverse.raftconfig.it.live.LiveApplication.API;
+import static io.quarkiverse.raftconfig.it.live.LiveApplication.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import javax.sql.DataSource;
@@ -19,7 +20,6 @@ import org.junit.jupiter.api.Test;
 import com.fasterxml.jackson.databind.ObjectMapper;
 
 import io.quarkiverse.raftconfig.ConfigScoped;
-import io.quarkiverse.raftconfig.it.live.Api;
 import io.quarkus.cache.Cache;
 import io.quarkus.cache.CacheName;
 import io.quarkus.cache.CacheResult;
@@ -41,45 +41,45 @@ class LibrariesTest {
 
     @AfterEach
     void removeValues() {
-        Api.removeAll("libraries.");
+        API.removeAll("libraries.");
     }
 
     @Test
     void anOrdinaryServiceFollows() {
-        assertThat(Api.set("libraries.ordinary", "new")).isEqualTo("live");
+        assertThat(API.set("libraries.ordinary", "new")).isEqualTo("live");
 
         soon().until(() -> ordinary.word().equals("new"));
-        assertThat(Api.restartPending()).doesNotContain("libraries.ordinary");
+        assertThat(API.restartPending()).doesNotContain("libraries.ordinary");
     }
 
     @Test
     void aBeanWithCachedResultsStays() {
         assertThat(cached.word("before")).isEqualTo("old");
 
-        assertThat(Api.set("libraries.cached", "new")).isEqualTo("restart");
+        assertThat(API.set("libraries.cached", "new")).isEqualTo("restart");
 
         assertThat(cached.word("after")).isEqualTo("old");
-        assertThat(Api.restartPending()).contains("libraries.cached");
+        assertThat(API.restartPending()).contains("libraries.cached");
     }
 
     @Test
     void withTheAnnotationItFollowsAndItsCacheCountsAsAnOldValue() {
         assertThat(scoped.cachedWord("scoped")).isEqualTo("old");
 
-        Api.set("libraries.scoped", "new");
+        API.set("libraries.scoped", "new");
 
         soon().until(() -> scoped.word().equals("new"));
-        assertThat(Api.restartPending()).contains("libraries.scoped");
+        assertThat(API.restartPending()).contains("libraries.scoped");
     }
 
     @Test
     void aCachedResultThatIsComputedAfterItsMethodHasReturnedCountsToo() {
         assertThat(later.word("later").await().indefinitely()).isEqualTo("old");
 
-        Api.set("libraries.later", "new");
+        API.set("libraries.later", "new");
 
         assertThat(later.word("later").await().indefinitely()).isEqualTo("old");
-        assertThat(Api.restartPending()).contains("libraries.later");
+        assertThat(API.restartPending()).contains("libraries.later");
     }
 
     @ApplicationScoped

@@ -1,5 +1,6 @@
 package io.quarkiverse.raftconfig.it.live.beans;
 
+import static io.quarkiverse.raftconfig.it.live.LiveApplication.API;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import jakarta.inject.Inject;
@@ -7,7 +8,6 @@ import jakarta.inject.Inject;
 import org.junit.jupiter.api.Test;
 import org.mockito.Mockito;
 
-import io.quarkiverse.raftconfig.it.live.Api;
 import io.quarkiverse.raftconfig.runtime.live.ReloadScheduler;
 import io.quarkus.test.InjectMock;
 import io.quarkus.test.junit.QuarkusTest;
@@ -27,10 +27,10 @@ class MocksTest {
     void aMockOutlastsAChange() {
         Mockito.when(mock.openingMillis()).thenReturn("mocked");
 
-        Api.set("drawer.opening", "1ms");
+        API.set("drawer.opening", "1ms");
         updates.catchUp().join();
 
         assertThat(drawer.openingMillis()).isEqualTo("mocked");
-        Api.removeAll("drawer.");
+        API.removeAll("drawer.");
     }
 }

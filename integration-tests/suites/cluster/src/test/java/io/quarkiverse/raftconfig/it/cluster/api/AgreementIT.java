@@ -1,12 +1,8 @@
 package io.quarkiverse.raftconfig.it.cluster.api;
 
-import static io.quarkiverse.raftconfig.it.cluster.fixtures.Api.at;
-import static io.quarkiverse.raftconfig.it.cluster.fixtures.Api.injectedBanner;
-import static io.quarkiverse.raftconfig.it.cluster.fixtures.Api.property;
-import static io.quarkiverse.raftconfig.it.cluster.fixtures.Api.readLinearizable;
-import static io.quarkiverse.raftconfig.it.cluster.fixtures.Api.readLocal;
-import static io.quarkiverse.raftconfig.it.cluster.fixtures.Api.revision;
-import static io.quarkiverse.raftconfig.it.cluster.fixtures.Api.write;
+import static io.quarkiverse.raftconfig.it.cluster.fixtures.Requests.at;
+import static io.quarkiverse.raftconfig.it.cluster.fixtures.Requests.injectedBanner;
+import static io.quarkiverse.raftconfig.it.cluster.fixtures.Requests.property;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.not;
@@ -19,7 +15,6 @@ import org.junit.jupiter.api.Test;
 
 import io.quarkiverse.raftconfig.it.cluster.Cluster;
 import io.quarkiverse.raftconfig.it.cluster.Replica;
-import io.quarkiverse.raftconfig.it.cluster.fixtures.Api;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.ClusterTest;
 import io.restassured.http.ContentType;
 
@@ -31,14 +26,14 @@ class AgreementIT {
         for (Replica writer : cluster.replicas()) {
             // when a banner is written through one replica
             String banner = "written through " + writer.id();
-            long revision = write(writer, "shop.banner", banner);
+            long revision = writer.api().write("shop.banner", banner);
 
             // then that replica's @ConfigProperty reads it at once
             assertThat(injectedBanner(writer)).isEqualTo(banner);
 
             // and every other one's as soon as the replica has reached that revision
             for (Replica reader : cluster.allBut(writer)) {
-                assertThat(readLocal(reader, "shop.banner", revision)).isEqualTo(banner);
+                assertThat(reader.api().readLocal("shop.banner", revision)).isEqualTo(banner);
                 assertThat(injectedBanner(reader)).isEqualTo(banner);
             }
         }
@@ -47,11 +42,11 @@ class AgreementIT {
     @Test
     void everyLiveInjectionReadsTheSame(Cluster cluster) {
         // when a banner is written
-        long revision = write(cluster.replicas().getFirst(), "shop.banner", "Sale");
+        long revision = cluster.replicas().getFirst().api().write("shop.banner", "Sale");
 
         // then Supplier, Provider and Instance read it on every replica
         for (Replica reader : cluster.replicas()) {
-            readLocal(reader, "shop.banner", revision);
+            reader.api().readLocal("shop.banner", revision);
             at(reader).get("/shop/config").then().statusCode(200)
                     .body("bannerByInjection", is(Map.of("instance", "Sale", "provider", "Sale", "supplier", "Sale")));
         }
@@ -61,12 +56,12 @@ class AgreementIT {
     void aRemovedPropertyGivesWayToTheFileOnAll(Cluster cluster) {
         // given a banner in front of that of application.properties
         Replica a = cluster.replicas().get(0);
-        write(a, "shop.banner", "Sale");
+        a.api().write("shop.banner", "Sale");
 
         // when it is removed through another replica
         Replica b = cluster.replicas().get(1);
         at(b).delete(property("shop.banner")).then().statusCode(200);
-        long removed = revision(b);
+        long removed = b.api().revision();
 
         // then the file's is back on every replica
         for (Replica reader : cluster.replicas()) {
@@ -82,10 +77,10 @@ class AgreementIT {
             // when a write is acknowledged by one replica
             Replica writer = cluster.replicas().get(i % 3);
             Replica reader = cluster.replicas().get((i + 1) % 3);
-            write(writer, "shop.counter", Integer.toString(i));
+            writer.api().write("shop.counter", Integer.toString(i));
 
             // then the next read through another sees it
-            assertThat(readLinearizable(reader, "shop.counter")).isEqualTo(Integer.toString(i));
+            assertThat(reader.api().readLinearizable("shop.counter")).isEqualTo(Integer.toString(i));
         }
     }
 
@@ -95,7 +90,7 @@ class AgreementIT {
         Replica a = cluster.replicas().get(0);
         Replica b = cluster.replicas().get(1);
         Replica c = cluster.replicas().get(2);
-        write(a, "shop.stock", "7");
+        a.api().write("shop.stock", "7");
         String seen = at(a).get(property("shop.stock")).then().statusCode(200).extract().header("ETag");
 
         // when a second replica is asked to replace just that
@@ -107,7 +102,7 @@ class AgreementIT {
                 .then().statusCode(412).contentType("application/problem+json")
                 .body("type", is("urn:raft-config:problem:revision-mismatch")).header("ETag", next);
         assertThat(next).isNotEqualTo(seen);
-        assertThat(readLinearizable(a, "shop.stock")).isEqualTo("6");
+        assertThat(a.api().readLinearizable("shop.stock")).isEqualTo("6");
 
         // and creating what is there is refused everywhere
         for (Replica replica : cluster.replicas()) {
@@ -133,7 +128,7 @@ class AgreementIT {
         for (Replica replica : cluster.replicas()) {
             at(replica).contentType(ContentType.TEXT).header("Idempotency-Key", key).body("1").put(property(name))
                     .then().body("revision", is((int) revision)).body("version", is(1));
-            assertThat(revision(replica)).isEqualTo(revision);
+            assertThat(replica.api().revision()).isEqualTo(revision);
         }
     }
 
@@ -170,7 +165,7 @@ class AgreementIT {
     @Test
     void aRefusalIsAProblemWithAName(Cluster cluster) {
         for (Replica replica : cluster.replicas()) {
-            Api.put(replica, "quarkus.http.port", "1").then().statusCode(422)
+            at(replica).contentType(ContentType.TEXT).body("1").put(property("quarkus.http.port")).then().statusCode(422)
                     .contentType(startsWith("application/problem+json")).body("type", is("urn:raft-config:problem:refused"));
         }
     }

@@ -17,10 +17,10 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 import io.quarkiverse.raftconfig.it.cluster.Cluster;
 import io.quarkiverse.raftconfig.it.cluster.Replica;
-import io.quarkiverse.raftconfig.it.cluster.fixtures.Api;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.ApiDocument;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.Followers;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.Repetitions;
+import io.quarkiverse.raftconfig.it.cluster.fixtures.Requests;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.WebhookReceiver;
 import io.restassured.http.ContentType;
 import io.restassured.response.Response;
@@ -42,7 +42,7 @@ class ApiIT {
     /** A client of one replica. */
     private record Client(ApiDocument document, String asked, Replica replica) {
         RequestSpecification ask() {
-            return Api.at(replica).basePath(ApiDocument.BASE).filter(document.noting(asked));
+            return Requests.at(replica).basePath(ApiDocument.BASE).filter(document.noting(asked));
         }
 
         RequestSpecification send(Object json) {

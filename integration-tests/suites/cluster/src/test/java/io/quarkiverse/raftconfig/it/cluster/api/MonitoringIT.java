@@ -29,9 +29,9 @@ import io.quarkiverse.raftconfig.it.Ports;
 import io.quarkiverse.raftconfig.it.cluster.Cluster;
 import io.quarkiverse.raftconfig.it.cluster.Orphans;
 import io.quarkiverse.raftconfig.it.cluster.Replica;
-import io.quarkiverse.raftconfig.it.cluster.fixtures.Api;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.Fleet;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.FleetOfTest;
+import io.quarkiverse.raftconfig.it.cluster.fixtures.Requests;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.SteadyWrites;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.ThreeReplicas;
 import io.restassured.http.ContentType;
@@ -74,10 +74,10 @@ class MonitoringIT {
             try (SteadyWrites writes = SteadyWrites.through(replicas)) {
                 writes.awaitMore(100);
                 replicas.forEach(MonitoringIT::takeSnapshot);
-                Api.write(replicas.get(0), "shop.read", "1");
+                replicas.get(0).api().write("shop.read", "1");
                 for (String query : queries()) {
                     await().atMost(PATIENCE).until(() -> {
-                        replicas.forEach(it -> Api.readLinearizable(it, "shop.read"));
+                        replicas.forEach(it -> it.api().readLinearizable("shop.read"));
                         return !results(port, "query", Map.of("query", query), "data.result").isEmpty();
                     });
                 }
@@ -89,10 +89,10 @@ class MonitoringIT {
             }
 
             // when a value needs a restart, then an alert fires for each node, until the value is removed again
-            Api.write(replicas.get(0), "seller.name", "Mugs");
+            replicas.get(0).api().write("seller.name", "Mugs");
             await().atMost(PATIENCE)
                     .untilAsserted(() -> assertThat(firing(port)).hasSize(3).containsOnly("RaftConfigRestartPending"));
-            Api.at(replicas.get(0)).delete(Api.property("seller.name")).then().statusCode(200);
+            Requests.at(replicas.get(0)).delete(Requests.property("seller.name")).then().statusCode(200);
             await().atMost(PATIENCE).untilAsserted(() -> assertThat(firing(port)).isEmpty());
 
             // when one node fails, and then another
@@ -115,7 +115,7 @@ class MonitoringIT {
     }
 
     private static void takeSnapshot(Replica replica) {
-        Api.at(replica).contentType(ContentType.JSON).body("{\"nodeId\": \"" + replica + "\"}")
+        Requests.at(replica).contentType(ContentType.JSON).body("{\"nodeId\": \"" + replica + "\"}")
                 .post("/raft-config/v1/snapshots").then().statusCode(200);
     }
 

@@ -24,13 +24,13 @@ import com.standardwebhooks.Webhook;
 
 import io.quarkiverse.raftconfig.it.cluster.Cluster;
 import io.quarkiverse.raftconfig.it.cluster.Replica;
-import io.quarkiverse.raftconfig.it.cluster.Reply;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.Shell;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.StoreMembers;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.StorePage;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.ThreeReplicas;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.WebhookReceiver;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.WebhookReceiver.Received;
+import io.quarkiverse.raftconfig.it.http.Reply;
 import io.restassured.path.json.JsonPath;
 
 /** The ready-made store sends webhooks over HTTP. The part {@code long} sends 1,000 events, and kills the leader ten times. */

@@ -22,9 +22,9 @@ import org.junit.jupiter.api.Test;
 
 import io.quarkiverse.raftconfig.it.cluster.Cluster;
 import io.quarkiverse.raftconfig.it.cluster.Replica;
-import io.quarkiverse.raftconfig.it.cluster.fixtures.Api;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.Followers;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.LongLimits;
+import io.quarkiverse.raftconfig.it.cluster.fixtures.Requests;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.ThreeReplicas;
 import io.restassured.http.ContentType;
 
@@ -71,7 +71,7 @@ class FailedStartIT {
                     .doesNotContain(TOO_MUCH);
 
             // and when it is corrected elsewhere, then all start at the next attempt
-            Api.write(healthy, EXPRESS, "5");
+            healthy.api().write(EXPRESS, "5");
             start(others);
 
             // when a new deployment sets only a part of a fee, then the configuration can't be built
@@ -98,7 +98,7 @@ class FailedStartIT {
         List<Replica> majority = cluster.replicas().subList(0, 2);
         majority.forEach(it -> it.set(STARTUP_VALUES, named.group(1)));
         start(majority);
-        Api.write(healthy, EXPRESS, "5");
+        healthy.api().write(EXPRESS, "5");
 
         // then all start without it
         majority.forEach(Replica::stop);
@@ -124,31 +124,32 @@ class FailedStartIT {
         assertThat(first.logTail(100)).contains(TAX_CODE + " is required");
 
         // and the others go on
-        Api.write(healthy, EXPRESS, "6");
+        healthy.api().write(EXPRESS, "6");
         List<Replica> others = List.of(cluster.replicas().get(1), healthy, follower);
         others.forEach(it -> it.awaitReady(Cluster.START_TIMEOUT));
 
         // when one of them gets what is missing, then the first starts at the next attempt, and the update goes on
-        Api.write(healthy, TAX_CODE, "S1");
+        healthy.api().write(TAX_CODE, "S1");
         start(List.of(first));
         for (Replica replica : others) {
             replica.stop();
             replica.useApp(next);
             start(List.of(replica));
         }
-        Api.at(healthy).delete(Api.property(TAX_CODE)).then().statusCode(422);
+        Requests.at(healthy).delete(Requests.property(TAX_CODE)).then().statusCode(422);
     }
 
     private void writeFee(String name, String percent) {
-        Api.at(healthy).contentType("application/merge-patch+json")
+        Requests.at(healthy).contentType("application/merge-patch+json")
                 .body("{\"catalog.fees.%s.percent\": \"%s\", \"catalog.fees.%1$s.label\": \"Fee\"}".formatted(name, percent))
                 .patch("/raft-config/v1/properties").then().statusCode(200);
     }
 
     /** On return all members and followers have the value, and find it at their next start. */
     private void writeEverywhere(String percent) {
-        Api.at(healthy).queryParam("await", "applied").queryParam("timeout", "60s").contentType(ContentType.TEXT).body(percent)
-                .put(Api.property(EXPRESS)).then().statusCode(200).body("notYetOn", empty());
+        Requests.at(healthy).queryParam("await", "applied").queryParam("timeout", "60s").contentType(ContentType.TEXT)
+                .body(percent)
+                .put(Requests.property(EXPRESS)).then().statusCode(200).body("notYetOn", empty());
     }
 
     private static void start(List<Replica> replicas) {

@@ -19,10 +19,10 @@ import org.junit.jupiter.api.TestInstance;
 
 import io.quarkiverse.raftconfig.it.cluster.Cluster;
 import io.quarkiverse.raftconfig.it.cluster.Replica;
-import io.quarkiverse.raftconfig.it.cluster.Reply;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.Followers;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.LongLimits;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.ThreeReplicas;
+import io.quarkiverse.raftconfig.it.http.Reply;
 
 /** Two instances of the application {@code orders} have flags. They follow a shop, which lacks that extension. */
 @Tag("processes")
@@ -112,7 +112,8 @@ class FlagsIT {
         awaitAll("password-reset", "true");
         awaitAll("new-api-token", "PARSE_ERROR");
         awaitAll("broken", "PARSE_ERROR");
-        assertThat(orders.getFirst().log()).content().containsOnlyOnce("RAFTCFG05375: flags.new-api-token").doesNotContain("120%");
+        assertThat(orders.getFirst().log()).content().containsOnlyOnce("RAFTCFG05375: flags.new-api-token")
+                .doesNotContain("120%");
         assertThat(shop.get("/raft-config/v1/properties/flags.new-api-token").body()).contains("new-api-token")
                 .doesNotContain("120%");
     }

@@ -19,9 +19,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.quarkiverse.raftconfig.it.cluster.Cluster;
 import io.quarkiverse.raftconfig.it.cluster.Percentiles;
 import io.quarkiverse.raftconfig.it.cluster.Replica;
-import io.quarkiverse.raftconfig.it.cluster.fixtures.Api;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.Followers;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.LongLimits;
+import io.quarkiverse.raftconfig.it.cluster.fixtures.Requests;
 
 /** Applications that follow three members: real processes without a data directory, as a Deployment runs them. */
 @Tag("processes")
@@ -49,8 +49,8 @@ class FollowersIT {
     @Test
     void followersGetEachChangeWhileMembersAndSourcesAreKilled() throws IOException {
         Replica leader = cluster.awaitLeader(Cluster.START_TIMEOUT);
-        Api.write(leader, "shop.banner", "for all");
-        Api.write(leader, "%orders.shop.banner", "7");
+        leader.api().write("shop.banner", "for all");
+        leader.api().write("%orders.shop.banner", "7");
 
         // given a follower that serves others, one that knows only this one, and one of another application
         Replica serving = followers.make("serving");
@@ -63,24 +63,25 @@ class FollowersIT {
         List.of(serving, second, orders).forEach(it -> it.awaitReady(Cluster.START_TIMEOUT));
 
         // then each application reads its own value, or else the one for all
-        assertThat(Api.injectedBanner(second)).isEqualTo("for all");
-        assertThat(Api.injectedBanner(orders)).isEqualTo("7");
+        assertThat(Requests.injectedBanner(second)).isEqualTo("for all");
+        assertThat(Requests.injectedBanner(orders)).isEqualTo("7");
 
         // and a write waits for all of them, through any node
         for (Replica receiver : List.of(leader, cluster.replicas().get(1), cluster.replicas().get(2), second)) {
             Awaitility.await().atMost(Duration.ofSeconds(60))
-                    .until(() -> Api.followersAwaited(receiver, "shop.banner", "for all") == followers.count());
+                    .until(() -> followersAwaited(receiver, "shop.banner", "for all") == followers.count());
         }
 
         // and no member accepts a value that one of the applications can't use
         for (Replica receiver : cluster.replicas()) {
             Awaitility.await().atMost(Duration.ofSeconds(60))
-                    .until(() -> Api.put(receiver, "%orders.shop.banner", "for nobody").statusCode() == 422);
+                    .until(() -> receiver.api().put("%orders.shop.banner", "for nobody").status() == 422);
         }
 
         // when that application hangs, then writes go on, and report that it has not checked them
         orders.pause();
-        assertThat(Api.unchecked(leader, "shop.banner", "for all")).containsExactly("shop");
+        assertThat(leader.api().put("shop.banner", "for all").expect(200).json().path("unchecked")).map(JsonNode::asText)
+                .containsExactly("shop");
         orders.resume();
 
         // when the leader is killed, then the health of each follower names the next one
@@ -97,11 +98,11 @@ class FollowersIT {
         assertThat(health(second).path("voters").asInt()).isEqualTo(MEMBERS);
 
         // and they get the next change
-        long revision = Api.write(next, "shop.banner", "after the kill");
+        long revision = next.api().write("shop.banner", "after the kill");
         for (Replica follower : all) {
-            Awaitility.await().atMost(Duration.ofSeconds(60)).until(() -> Api.revision(follower) == revision);
+            Awaitility.await().atMost(Duration.ofSeconds(60)).until(() -> follower.api().revision() == revision);
         }
-        assertThat(Api.injectedBanner(second)).isEqualTo("after the kill");
+        assertThat(Requests.injectedBanner(second)).isEqualTo("after the kill");
 
         // when there is no majority, then they name no leader
         next.kill();
@@ -109,8 +110,8 @@ class FollowersIT {
 
         // when all members are gone, then the followers keep the last values
         cluster.replicas().forEach(Replica::kill);
-        assertThat(Api.injectedBanner(second)).isEqualTo("after the kill");
-        assertThat(Api.injectedBanner(orders)).isEqualTo("7");
+        assertThat(Requests.injectedBanner(second)).isEqualTo("after the kill");
+        assertThat(Requests.injectedBanner(orders)).isEqualTo("7");
     }
 
     private static void awaitNamedLeader(List<Replica> followers, String id) {
@@ -121,5 +122,11 @@ class FollowersIT {
 
     private static JsonNode health(Replica node) {
         return node.get("/q/health/group/raft-config").json().path("checks").path(0).path("data");
+    }
+
+    /** Writes, and returns how many followers had the write then. */
+    private static long followersAwaited(Replica replica, String name, String value) {
+        JsonNode followers = replica.api().put(name, "?await=applied", value).expect(200).json().path("followers");
+        return followers.path("count").longValue() - followers.path("behind").longValue();
     }
 }

@@ -28,11 +28,12 @@ import org.junit.jupiter.api.io.TempDir;
 
 import io.quarkiverse.raftconfig.it.cluster.Cluster;
 import io.quarkiverse.raftconfig.it.cluster.Replica;
-import io.quarkiverse.raftconfig.it.cluster.Reply;
-import io.quarkiverse.raftconfig.it.cluster.fixtures.Api;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.Followers;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.LongLimits;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.PaymentService;
+import io.quarkiverse.raftconfig.it.cluster.fixtures.Requests;
+import io.quarkiverse.raftconfig.it.cluster.fixtures.Trials;
+import io.quarkiverse.raftconfig.it.http.Reply;
 import io.restassured.http.ContentType;
 import io.restassured.path.json.JsonPath;
 
@@ -71,7 +72,7 @@ class LiveIT {
 
     @AfterEach
     void removeTheOpening() {
-        Api.at(writer).delete(Api.property(OPENING)).then().statusCode(oneOf(200, 404));
+        Requests.at(writer).delete(Requests.property(OPENING)).then().statusCode(oneOf(200, 404));
         awaitEverywhere("0", 0);
     }
 
@@ -83,37 +84,37 @@ class LiveIT {
 
     @Test
     void callersKeepTheOldInstanceAndATrialKeepsTheValueOut() throws IOException {
-        long revision = Api.revision(writer);
+        long revision = writer.api().revision();
         Map<Replica, Long> failures = all.stream().collect(Collectors.toMap(it -> it, LiveIT::failedCreations));
 
         // when a value is tried with which the constructor throws, then one instance sees it, and it is not stored
-        Reply thrown = Api.tryOutIdly(writer, Map.of(OPENING, THROWS));
+        Reply thrown = Trials.tryOutIdly(writer, Map.of(OPENING, THROWS));
         assertThat(thrown.status()).as(thrown.body()).isEqualTo(422);
         assertThat(thrown.body()).contains("can't use the new values in", "Drawer");
         assertThat(all).filteredOn(it -> failedCreations(it) > failures.getOrDefault(it, 0L)).hasSize(1);
 
         // and the same if it hangs
-        Reply hung = Api.tryOutIdly(writer, Map.of(OPENING, HANGS));
+        Reply hung = Trials.tryOutIdly(writer, Map.of(OPENING, HANGS));
         assertThat(hung.status()).as(hung.body()).isEqualTo(422);
         assertThat(hung.body()).contains("is still creating", "Drawer");
-        assertThat(Api.revision(writer)).isEqualTo(revision);
+        assertThat(writer.api().revision()).isEqualTo(revision);
         awaitEverywhere("0", 0);
 
         // when it is only a little slow, then the value is stored
-        Reply slow = Api.tryOutIdly(writer, Map.of(OPENING, "500ms"));
+        Reply slow = Trials.tryOutIdly(writer, Map.of(OPENING, "500ms"));
         assertThat(slow.status()).as(slow.body()).isEqualTo(200);
         awaitEverywhere("500", 0);
 
         // when such values are written without a trial, then each instance serves with the old one, and reports it
-        Api.write(writer, OPENING, THROWS);
+        writer.api().write(OPENING, THROWS);
         awaitEverywhere("500", 1);
-        Api.write(writer, OPENING, "2h");
+        writer.api().write(OPENING, "2h");
         await().atMost(Cluster.START_TIMEOUT)
                 .until(() -> all.stream().allMatch(it -> it.logTail(20).contains("opens in PT2H")));
         all.forEach(it -> assertThat(it.get("/drawer").body()).isEqualTo("500"));
 
         // and the correction arrives, though it is slow and the former constructor still hangs
-        Api.write(writer, OPENING, "2s");
+        writer.api().write(OPENING, "2s");
         awaitEverywhere("2000", 0);
         for (Replica replica : all) {
             assertThat(Files.readString(replica.log())).doesNotContain("a drawer can't open");
@@ -136,7 +137,8 @@ class LiveIT {
                 .containsExactlyInAnyOrderElementsOf(all.stream().map(Replica::id).toList());
         assertThat(rejected.getList("rejectedBy.place", String.class)).allMatch(it -> it.endsWith(".Drawer"));
         for (String id : ids) {
-            JsonPath effective = Api.at(writer).get("/raft-config/v1/nodes/" + id + "/effective?prefix=" + OPENING).jsonPath();
+            JsonPath effective = Requests.at(writer).get("/raft-config/v1/nodes/" + id + "/effective?prefix=" + OPENING)
+                    .jsonPath();
             assertThat(effective.getList("properties.effective")).containsExactly(false);
         }
 
@@ -148,20 +150,20 @@ class LiveIT {
     }
 
     private static JsonPath awaited(Replica through, String opening) {
-        return Api.at(through).queryParam("await", "applied").queryParam("timeout", "60s").contentType(ContentType.TEXT)
-                .body(opening).put(Api.property(OPENING)).then().statusCode(oneOf(200, 201)).extract().jsonPath();
+        return Requests.at(through).queryParam("await", "applied").queryParam("timeout", "60s").contentType(ContentType.TEXT)
+                .body(opening).put(Requests.property(OPENING)).then().statusCode(oneOf(200, 201)).extract().jsonPath();
     }
 
     @Test
     void aWrongAddressOfAClientReachesOneReplica() {
         // given payments at each replica
         try (PaymentService bank = new PaymentService()) {
-            Api.write(writer, BANK, bank.good());
+            writer.api().write(BANK, bank.good());
             await().atMost(Cluster.START_TIMEOUT).until(() -> failing().isEmpty());
 
             // when an address is tried at which there is no bank
             CompletableFuture<Reply> trial = CompletableFuture
-                    .supplyAsync(() -> Api.tryOut(writer, Map.of(BANK, bank.wrong())));
+                    .supplyAsync(() -> Trials.tryOut(writer, Map.of(BANK, bank.wrong())));
             Set<Replica> harmed = new HashSet<>();
             while (!trial.isDone()) {
                 harmed.addAll(failing());
@@ -177,10 +179,10 @@ class LiveIT {
     @Test
     void anEncryptedSecretAndARestoredBackupReachTheBeans(@TempDir Path directory) {
         // given a secret that each bean has, a size of the pool, and a backup that does not show the secret
-        Api.write(writer, SIGN, "only for members");
-        Api.write(writer, "quarkus.datasource.jdbc.max-size", "6");
+        writer.api().write(SIGN, "only for members");
+        writer.api().write("quarkus.datasource.jdbc.max-size", "6");
         all.forEach(it -> awaitProbe(it, "bean", "only for members"));
-        byte[] backup = Api.at(writer).get("/raft-config/v1/backup").then().statusCode(200).extract().asByteArray();
+        byte[] backup = Requests.at(writer).get("/raft-config/v1/backup").then().statusCode(200).extract().asByteArray();
         assertThat(backup).asString(StandardCharsets.ISO_8859_1).contains(SIGN).doesNotContain("only for members");
 
         try (Cluster other = Cluster.of(app, directory, LongLimits.JVM, 1)) {
@@ -189,7 +191,7 @@ class LiveIT {
             encryptsTheSign(restored);
             other.start();
             awaitProbe(restored, "bean", "Hello");
-            Api.at(restored).contentType(ContentType.BINARY).body(backup).post("/raft-config/v1/restore").then()
+            Requests.at(restored).contentType(ContentType.BINARY).body(backup).post("/raft-config/v1/restore").then()
                     .statusCode(200);
 
             // then its bean and its pool follow

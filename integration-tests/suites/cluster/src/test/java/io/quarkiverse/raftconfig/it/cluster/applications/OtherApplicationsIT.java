@@ -36,13 +36,12 @@ import io.quarkiverse.raftconfig.it.Ports;
 import io.quarkiverse.raftconfig.it.cluster.Cluster;
 import io.quarkiverse.raftconfig.it.cluster.Orphans;
 import io.quarkiverse.raftconfig.it.cluster.Replica;
-import io.quarkiverse.raftconfig.it.cluster.Reply;
-import io.quarkiverse.raftconfig.it.cluster.fixtures.Api;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.Followers;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.LongLimits;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.ThreeReplicas;
 import io.quarkiverse.raftconfig.it.cluster.network.Network;
 import io.quarkiverse.raftconfig.it.cluster.network.RelayedReplicas;
+import io.quarkiverse.raftconfig.it.http.Reply;
 
 /** Applications without this extension, with the code and the settings of {@code docs/how-to/other-applications.md}. */
 @Tag("other-applications")
@@ -104,7 +103,7 @@ class OtherApplicationsIT {
 
         // when the replica is killed that it has asked, then it gets the next change, without a restart and after one
         cluster.replicas().get(0).kill();
-        Api.write(cluster.awaitLeader(Cluster.START_TIMEOUT), "orders.texts.state", "second");
+        cluster.awaitLeader(Cluster.START_TIMEOUT).api().write("orders.texts.state", "second");
         awaitState(spring, "second");
         spring.stop();
         spring.start();
@@ -220,7 +219,7 @@ class OtherApplicationsIT {
         applications.add(orders);
         orders.useApp(Path.of(ThreeReplicas.required("cluster.orders")));
         orders.set("quarkus.raft-config.application", "orders");
-        cluster.replicas().forEach(it -> Api.readLinearizable(it, "%orders.flags.new-checkout"));
+        cluster.replicas().forEach(it -> it.api().readLinearizable("%orders.flags.new-checkout"));
         orders.start();
         orders.awaitReady(Cluster.START_TIMEOUT);
         BitSet inJava = BitSet
@@ -249,7 +248,8 @@ class OtherApplicationsIT {
     @Test
     void thePageShowsTheClassOfSpringBoot(Cluster cluster) throws IOException {
         String source = Files.readString(
-                Path.of("../../applications/spring-boot", "src/main/java/io/quarkiverse/raftconfig/it/spring/ConfigRefresh.java"));
+                Path.of("../../applications/spring-boot",
+                        "src/main/java/io/quarkiverse/raftconfig/it/spring/ConfigRefresh.java"));
         assertThat(source.substring(source.indexOf("@Component"))).isEqualToIgnoringWhitespace(code(cluster, "java"));
     }
 
@@ -301,7 +301,7 @@ class OtherApplicationsIT {
 
         // when this replica is killed, then it gets the next change
         cluster.replicas().getFirst().kill();
-        Api.write(cluster.awaitLeader(Cluster.START_TIMEOUT), "%orders.state", "second");
+        cluster.awaitLeader(Cluster.START_TIMEOUT).api().write("%orders.state", "second");
         JsonNode read = awaitLine(log, "second");
         assertThat(read.path("fees.\"a.b\"").textValue()).isEqualTo("\"$$ü\"\n");
     }

@@ -33,14 +33,14 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 
 import io.quarkiverse.raftconfig.it.cluster.Cluster;
 import io.quarkiverse.raftconfig.it.cluster.Replica;
-import io.quarkiverse.raftconfig.it.cluster.Reply;
-import io.quarkiverse.raftconfig.it.cluster.fixtures.Api;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.LongLimits;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.Operator;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.PaymentService;
+import io.quarkiverse.raftconfig.it.cluster.fixtures.Requests;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.SharedStore;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.ThreeReplicas;
 import io.quarkiverse.raftconfig.it.cluster.network.Relay;
+import io.quarkiverse.raftconfig.it.http.Reply;
 import io.restassured.http.ContentType;
 
 /** The followers of a {@link SharedStore} are as safe as members, though all requests go to members of another application. */
@@ -290,15 +290,15 @@ class SharedStoreIT {
     @Test
     void anOwnSettingIsRestoredWhileItsApplicationIsDown(@TempDir Path directory) {
         operator.write("%orders." + POOL + "=5");
-        byte[] backup = Api.at(operator.member()).get(API + "backup").then().statusCode(200).extract().asByteArray();
+        byte[] backup = Requests.at(operator.member()).get(API + "backup").then().statusCode(200).extract().asByteArray();
 
         try (Cluster other = Cluster.of(ThreeReplicas.app(), directory, LongLimits.JVM, 1)) {
             Replica restored = other.replicas().getFirst();
             restored.set(SharedStore.SETTING + "followers.settings", "true");
             other.start();
-            Api.at(restored).contentType(ContentType.BINARY).body(backup).post(API + "restore").then().statusCode(200);
+            Requests.at(restored).contentType(ContentType.BINARY).body(backup).post(API + "restore").then().statusCode(200);
 
-            assertThat(Api.readLinearizable(restored, "%orders." + POOL)).isEqualTo("5");
+            assertThat(restored.api().readLinearizable("%orders." + POOL)).isEqualTo("5");
         }
     }
 

@@ -21,11 +21,11 @@ import org.junit.jupiter.api.Test;
 
 import io.quarkiverse.raftconfig.it.cluster.Cluster;
 import io.quarkiverse.raftconfig.it.cluster.Replica;
-import io.quarkiverse.raftconfig.it.cluster.Reply;
-import io.quarkiverse.raftconfig.it.cluster.fixtures.Api;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.Followers;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.LongLimits;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.PaymentService;
+import io.quarkiverse.raftconfig.it.cluster.fixtures.Trials;
+import io.quarkiverse.raftconfig.it.http.Reply;
 
 /**
  * Five replicas of a shop, and two of another build that follow them, while customers pay everywhere. A value that breaks
@@ -56,8 +56,8 @@ class TrialIT {
     @BeforeEach
     void open() throws IOException {
         shop.start();
-        Api.write(coordinator(), ADDRESS, service.good());
-        Api.write(coordinator(), TIMEOUT, PATIENT);
+        coordinator().api().write(ADDRESS, service.good());
+        coordinator().api().write(TIMEOUT, PATIENT);
         for (Replica other : List.of(followers.make(FOLLOWER + 1), followers.make(FOLLOWER + 2))) {
             other.useApp(followers.withNumberAsBanner());
             other.start();
@@ -67,7 +67,7 @@ class TrialIT {
         customers = new Customers(all);
         customers.awaitAllPay();
         customers.failed();
-        revision = Api.revision(coordinator());
+        revision = coordinator().api().revision();
     }
 
     @AfterEach
@@ -94,7 +94,7 @@ class TrialIT {
 
         // and when payments hang
         assertOnlyTriersAreHarmed(
-                Api.tryOut(coordinator(), Map.of(ADDRESS, service.silent(), TIMEOUT, "1h"), Duration.ofMinutes(1)), 422,
+                Trials.tryOut(coordinator(), Map.of(ADDRESS, service.silent(), TIMEOUT, "1h"), Duration.ofMinutes(1)), 422,
                 "requests take more than");
 
         // and when the value ends the process, which does not use it any more after its restart
@@ -107,9 +107,9 @@ class TrialIT {
         awaitOldValues();
 
         // when all can pay at the new address, then it is written, and no payment fails
-        Reply good = Api.tryOut(coordinator(), Map.of(ADDRESS, service.otherGood()), Duration.ofSeconds(10));
+        Reply good = Trials.tryOut(coordinator(), Map.of(ADDRESS, service.otherGood()), Duration.ofSeconds(10));
         assertThat(good.status()).as(good.body()).isEqualTo(200);
-        assertThat(Api.readLinearizable(coordinator(), ADDRESS)).isEqualTo(service.otherGood());
+        assertThat(coordinator().api().readLinearizable(ADDRESS)).isEqualTo(service.otherGood());
         customers.awaitAllPay();
         assertThat(customers.failed()).isEmpty();
     }
@@ -138,13 +138,13 @@ class TrialIT {
                 assertThat(replica.get("/shop/config/payment.receipt-bytes-max").status()).isEqualTo(404);
             }
         });
-        assertThat(Api.revision(coordinator())).isEqualTo(revision);
+        assertThat(coordinator().api().revision()).isEqualTo(revision);
         service.hangUp();
         customers.awaitAllPay();
         return customers.failed();
     }
 
     private Reply tryOut(Map<String, String> values) {
-        return Api.tryOut(coordinator(), values);
+        return Trials.tryOut(coordinator(), values);
     }
 }

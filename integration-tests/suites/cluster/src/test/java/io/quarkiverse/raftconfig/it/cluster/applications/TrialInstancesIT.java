@@ -18,9 +18,9 @@ import org.junit.jupiter.api.Test;
 
 import io.quarkiverse.raftconfig.it.cluster.Cluster;
 import io.quarkiverse.raftconfig.it.cluster.Replica;
-import io.quarkiverse.raftconfig.it.cluster.Reply;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.LongLimits;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.ThreeReplicas;
+import io.quarkiverse.raftconfig.it.http.Reply;
 
 /** Trials on three instances of a service, of which some have no customers, or are scaled down. */
 @Tag("long")

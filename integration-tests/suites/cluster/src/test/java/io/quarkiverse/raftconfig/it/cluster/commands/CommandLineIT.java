@@ -23,8 +23,8 @@ import org.junit.jupiter.api.Test;
 import io.quarkiverse.raftconfig.it.Ports;
 import io.quarkiverse.raftconfig.it.cluster.Cluster;
 import io.quarkiverse.raftconfig.it.cluster.Replica;
-import io.quarkiverse.raftconfig.it.cluster.fixtures.Api;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.LongLimits;
+import io.quarkiverse.raftconfig.it.cluster.fixtures.Requests;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.Shell;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.StoreMembers;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.StorePage;
@@ -112,7 +112,7 @@ class CommandLineIT {
         assertThat(printed.get(6)).containsPattern("ann +. shop.banner: (.* -> )?Sale +Winter sale");
         assertThat(printed.get(7)).containsPattern("\nshop.banner +Sale +its own stored value");
         assertThat(printed).noneMatch(it -> it.contains("canary"));
-        soon().until(() -> Api.injectedBanner(ORDERS), "Sale"::equals);
+        soon().until(() -> Requests.injectedBanner(ORDERS), "Sale"::equals);
 
         // and the secret can be replaced, but neither read nor overwritten by an argument
         SHELL.run("echo other | raft-config set bank.key --app orders --secret").success();
@@ -125,7 +125,7 @@ class CommandLineIT {
         // when a value is tried under requests, then the steps are shown
         String trial = AS_ADMIN + "raft-config set shop.banner https://bank.example.com --app orders --trial 10s";
         CompletableFuture<Shell.Run> run = CompletableFuture.supplyAsync(() -> SHELL.runChecked(trial));
-        soon().atMost(Cluster.START_TIMEOUT).until(() -> !Api.injectedBanner(ORDERS).isEmpty() && run.isDone());
+        soon().atMost(Cluster.START_TIMEOUT).until(() -> !Requests.injectedBanner(ORDERS).isEmpty() && run.isDone());
         assertThat(run.join().success()).contains("Trying on one instance", "Tried on:\n= orders on ", "HTTP requests");
         assertThat(SHELL.run("raft-config get shop.banner --app orders").success()).isEqualTo("https://bank.example.com\n");
 

@@ -25,12 +25,12 @@ import org.junit.jupiter.api.Test;
 import io.quarkiverse.raftconfig.it.Ports;
 import io.quarkiverse.raftconfig.it.cluster.Cluster;
 import io.quarkiverse.raftconfig.it.cluster.Replica;
-import io.quarkiverse.raftconfig.it.cluster.Reply;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.LongLimits;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.Shell;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.StoreMembers;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.StorePage;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.ThreeReplicas;
+import io.quarkiverse.raftconfig.it.http.Reply;
 
 /**
  * The settings and commands of {@code docs/how-to/connections.md}, with a real PostgreSQL, the ready-made store, and a service
@@ -75,7 +75,8 @@ class ConnectionsPageIT {
             unprepared.start();
 
             // when it is replaced by one that was built with them, then that one uses the deployed login too
-            assertThat(StorePage.ROOT.resolve("integration-tests/applications/postgresql/src/main/resources/application.properties"))
+            assertThat(StorePage.ROOT
+                    .resolve("integration-tests/applications/postgresql/src/main/resources/application.properties"))
                     .content().contains(block(PREPARE, 0));
             prepared.start();
             for (Replica instance : List.of(unprepared, prepared)) {

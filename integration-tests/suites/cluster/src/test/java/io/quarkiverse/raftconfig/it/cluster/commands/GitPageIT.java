@@ -22,7 +22,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 import io.quarkiverse.raftconfig.it.cluster.Cluster;
 import io.quarkiverse.raftconfig.it.cluster.Replica;
-import io.quarkiverse.raftconfig.it.cluster.fixtures.Api;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.LongLimits;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.Shell;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.Shell.Run;
@@ -77,10 +76,10 @@ class GitPageIT {
         }
         // The first import into production would report these removals while the history has them.
         for (int i = 0; i < HISTORY; i++) {
-            Api.write(PRODUCTION, "filler", "1");
+            PRODUCTION.api().write("filler", "1");
         }
         remove(PRODUCTION, "filler");
-        Api.write(STAGING, "shop.discount-percent", "10");
+        STAGING.api().write("shop.discount-percent", "10");
         // Each test has sources of its own, which are paths in the repository.
         run("git init -q .. && git checkout -q -b main").success();
         assertThat(run(block("Keep the values in Git", "shell", 0)).success()).contains(": no changes.",
@@ -162,7 +161,7 @@ class GitPageIT {
 
     @Test
     void aPromotionNamesTheSecretThatProductionLacks() throws Exception {
-        Api.write(STAGING, "shop.token", "canary");
+        STAGING.api().write("shop.token", "canary");
 
         assertThat(promote().success()).contains("Secrets that the store lacks:\n! shop.token\n");
 

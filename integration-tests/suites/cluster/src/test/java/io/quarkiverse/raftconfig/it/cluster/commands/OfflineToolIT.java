@@ -1,8 +1,6 @@
 package io.quarkiverse.raftconfig.it.cluster.commands;
 
-import static io.quarkiverse.raftconfig.it.cluster.fixtures.Api.at;
-import static io.quarkiverse.raftconfig.it.cluster.fixtures.Api.readLinearizable;
-import static io.quarkiverse.raftconfig.it.cluster.fixtures.Api.write;
+import static io.quarkiverse.raftconfig.it.cluster.fixtures.Requests.at;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.hamcrest.Matchers.is;
 
@@ -41,7 +39,7 @@ class OfflineToolIT {
         Replica leader = cluster.awaitLeader(PATIENCE);
         // A follower is killed first, so that the write commits only after the survivor has stored it.
         cluster.allBut(survivor).stream().filter(it -> it != leader).findFirst().orElseThrow().kill();
-        write(survivor, "shop.banner", "what is left");
+        survivor.api().write("shop.banner", "what is left");
         cluster.replicas().forEach(Replica::kill);
         Path data = ThreeReplicas.directory(OfflineToolIT.class).resolve(survivor.id()).resolve("data");
         String verify = command("verify", data, survivor);
@@ -76,8 +74,8 @@ class OfflineToolIT {
         survivor.start();
         survivor.awaitReady(Cluster.START_TIMEOUT);
         at(survivor).get("/raft-config/v1/status").then().body("role", is("LEADER")).body("membership.voters.size()", is(1));
-        assertThat(readLinearizable(survivor, "shop.banner")).isEqualTo("what is left");
-        write(survivor, "shop.banner", "and more");
+        assertThat(survivor.api().readLinearizable("shop.banner")).isEqualTo("what is left");
+        survivor.api().write("shop.banner", "and more");
     }
 
     /** The line of the guide, with the directory and the name of {@code replica}. */

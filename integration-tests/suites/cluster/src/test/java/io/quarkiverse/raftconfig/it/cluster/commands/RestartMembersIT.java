@@ -76,7 +76,8 @@ class RestartMembersIT {
         // and a live value, or a second request, restarts nothing, and no start counts as failed
         shell.run("raft-config set shop.banner Hello --restart\nraft-config restart --yes").success();
         assertThat(count(EXIT)).isEqualTo(exitsBefore + 3);
-        assertThat(REPLICAS.getFirst().get("/raft-config/v1/applications").json().path("failedStarts").findValuesAsText("outcome"))
+        assertThat(
+                REPLICAS.getFirst().get("/raft-config/v1/applications").json().path("failedStarts").findValuesAsText("outcome"))
                 .doesNotContain("exited", "lost");
         // No instance has started with this value, so it would prevent the undo in another test.
         shell.run("raft-config unset shop.banner").success();

@@ -7,7 +7,6 @@ import org.junit.jupiter.api.Test;
 import io.quarkiverse.raftconfig.it.cluster.Cluster;
 import io.quarkiverse.raftconfig.it.cluster.Percentiles;
 import io.quarkiverse.raftconfig.it.cluster.Replica;
-import io.quarkiverse.raftconfig.it.cluster.fixtures.Api;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.ClusterTest;
 
 /**
@@ -41,7 +40,7 @@ class FailoverIT {
 
             // and nothing that was acknowledged is lost, on any replica
             cluster.awaitLeader(Cluster.START_TIMEOUT);
-            cluster.replicas().forEach(replica -> Api.readLinearizable(replica, "shop.kills"));
+            cluster.replicas().forEach(replica -> replica.api().readLinearizable("shop.kills"));
             cluster.replicas().forEach(load::assertNothingLostAt);
             System.out.printf("%d writes acknowledged, none lost%n", load.acknowledged());
         }

@@ -1,12 +1,8 @@
 package io.quarkiverse.raftconfig.it.cluster.crashes;
 
-import static io.quarkiverse.raftconfig.it.cluster.fixtures.Api.at;
-import static io.quarkiverse.raftconfig.it.cluster.fixtures.Api.injectedBanner;
-import static io.quarkiverse.raftconfig.it.cluster.fixtures.Api.property;
-import static io.quarkiverse.raftconfig.it.cluster.fixtures.Api.readLinearizable;
-import static io.quarkiverse.raftconfig.it.cluster.fixtures.Api.readLocal;
-import static io.quarkiverse.raftconfig.it.cluster.fixtures.Api.revision;
-import static io.quarkiverse.raftconfig.it.cluster.fixtures.Api.write;
+import static io.quarkiverse.raftconfig.it.cluster.fixtures.Requests.at;
+import static io.quarkiverse.raftconfig.it.cluster.fixtures.Requests.injectedBanner;
+import static io.quarkiverse.raftconfig.it.cluster.fixtures.Requests.property;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.hamcrest.Matchers.is;
@@ -26,7 +22,6 @@ import org.junit.jupiter.api.Test;
 
 import io.quarkiverse.raftconfig.it.cluster.Cluster;
 import io.quarkiverse.raftconfig.it.cluster.Replica;
-import io.quarkiverse.raftconfig.it.cluster.fixtures.Api;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.ClusterTest;
 import io.restassured.http.ContentType;
 import io.restassured.response.Response;
@@ -41,7 +36,7 @@ class FailureIT {
     void theOthersGoOnWhenTheLeaderIsKilled(Cluster cluster) {
         // given a value on which all agree
         Replica leader = cluster.awaitLeader(SOON);
-        write(leader, "shop.banner", "before the kill");
+        leader.api().write("shop.banner", "before the kill");
 
         // when the leader is killed
         Cluster.Takeover takeover = cluster.killAndWrite(leader, "shop.news", "after the kill");
@@ -49,20 +44,20 @@ class FailureIT {
         // then the next write is acknowledged, under another leader, and nothing is lost
         assertThat(cluster.awaitLeader(SOON)).isNotSameAs(leader);
         for (Replica survivor : cluster.alive()) {
-            assertThat(readLinearizable(survivor, "shop.news")).isEqualTo("after the kill");
+            assertThat(survivor.api().readLinearizable("shop.news")).isEqualTo("after the kill");
             assertThat(injectedBanner(survivor)).isEqualTo("before the kill");
         }
 
         // and the killed one catches up when it is back
         cluster.start();
-        assertThat(readLocal(leader, "shop.news", revision(takeover.through()))).isEqualTo("after the kill");
+        assertThat(leader.api().readLocal("shop.news", takeover.through().api().revision())).isEqualTo("after the kill");
     }
 
     @Test
     void aNewLeaderEndsWhatWasPlannedUnderTheKilledOne(Cluster cluster) {
         // given a banner that ends by itself
         Replica leader = cluster.awaitLeader(SOON);
-        write(leader, "shop.banner", "Welcome back");
+        leader.api().write("shop.banner", "Welcome back");
         at(leader).contentType(ContentType.TEXT).body("Sale").queryParam("until", "10s").put(property("shop.banner")).then()
                 .statusCode(200);
 
@@ -89,13 +84,13 @@ class FailureIT {
         // when the other two are written to
         // then no write fails, and there is no election
         for (int i = 0; i < 50; i++) {
-            write(i % 2 == 0 ? leader : other, "shop.counter", Integer.toString(i));
+            (i % 2 == 0 ? leader : other).api().write("shop.counter", Integer.toString(i));
         }
         at(leader).get("/raft-config/v1/status").then().body("role", is("LEADER")).body("term", is((int) term));
 
         // and the killed one has it all when it is ready again
         cluster.start();
-        assertThat(readLinearizable(victim, "shop.counter")).isEqualTo("49");
+        assertThat(victim.api().readLinearizable("shop.counter")).isEqualTo("49");
         assertThat(at(victim).get("/shop/config/counter").asString()).isEqualTo("49");
     }
 
@@ -115,14 +110,14 @@ class FailureIT {
             cluster.start();
             cluster.replicas().forEach(load::assertNothingLostAt);
         }
-        write(cluster.awaitLeader(SOON), "shop.banner", "after all were killed");
+        cluster.awaitLeader(SOON).api().write("shop.banner", "after all were killed");
     }
 
     @Test
     void aReplicaAloneServesItsLastKnownStateAndSaysThatItIsNotReady(Cluster cluster) {
         // given a value on which all agreed before all stopped
-        long revision = write(cluster.replicas().getFirst(), "shop.banner", "last known");
-        cluster.replicas().forEach(replica -> readLocal(replica, "shop.banner", revision));
+        long revision = cluster.replicas().getFirst().api().write("shop.banner", "last known");
+        cluster.replicas().forEach(replica -> replica.api().readLocal("shop.banner", revision));
         cluster.replicas().forEach(Replica::stop);
 
         // when one starts alone
@@ -154,9 +149,9 @@ class FailureIT {
     void aFollowerLeftAloneRefusesWrites(Cluster cluster) {
         // given a follower whose two peers were killed
         Replica leader = cluster.awaitLeader(SOON);
-        write(leader, "shop.banner", "agreed");
+        leader.api().write("shop.banner", "agreed");
         Replica left = cluster.allBut(leader).get(0);
-        readLocal(left, "shop.banner", revision(leader));
+        left.api().readLocal("shop.banner", leader.api().revision());
         leader.kill();
         cluster.allBut(leader).get(1).kill();
 
@@ -167,7 +162,7 @@ class FailureIT {
     void aLeaderLeftAloneRefusesWrites(Cluster cluster) {
         // given a leader whose two followers were killed
         Replica leader = cluster.awaitLeader(SOON);
-        write(leader, "shop.banner", "agreed");
+        leader.api().write("shop.banner", "agreed");
         cluster.allBut(leader).forEach(Replica::kill);
 
         assertRefusesButServes(leader);
@@ -220,13 +215,13 @@ class FailureIT {
         await().atMost(SOON).untilAsserted(() -> at(other).contentType(ContentType.TEXT).header("Idempotency-Key", key)
                 .body("1").put(property(name))
                 .then().statusCode(oneOf(200, 201)).body("revision", is(revision)).body("version", is(1)));
-        assertThat(revision(other)).isEqualTo(revision);
+        assertThat(other.api().revision()).isEqualTo(revision);
 
         // and so it is through the first one, when it is back
         cluster.start();
         at(leader).contentType(ContentType.TEXT).header("Idempotency-Key", key).body("1").put(property(name))
                 .then().body("revision", is(revision)).body("version", is(1));
-        assertThat(cluster.replicas()).extracting(Api::revision).containsOnly((long) revision);
+        assertThat(cluster.replicas()).extracting(it -> it.api().revision()).containsOnly((long) revision);
     }
 
     @Test

@@ -14,7 +14,6 @@ import io.quarkiverse.raftconfig.it.cluster.Cluster;
 import io.quarkiverse.raftconfig.it.cluster.Percentiles;
 import io.quarkiverse.raftconfig.it.cluster.crashes.Remains.Moment;
 import io.quarkiverse.raftconfig.it.cluster.faults.Clients;
-import io.quarkiverse.raftconfig.it.cluster.fixtures.Api;
 
 /**
  * Replicas that are killed where their disk changes most: while a snapshot is written, sent, received or installed, and while
@@ -48,8 +47,8 @@ class SnapshotKillIT {
             clients.judge();
 
             // then every replica alone has every acknowledged write
-            cluster.replicas().forEach(replica -> Api.write(replica, "shop.last", "of " + replica));
-            cluster.replicas().forEach(replica -> Api.readLinearizable(replica, "shop.last"));
+            cluster.replicas().forEach(replica -> replica.api().write("shop.last", "of " + replica));
+            cluster.replicas().forEach(replica -> replica.api().readLinearizable("shop.last"));
             cluster.replicas().forEach(load::assertNothingLostAt);
             clients.assertNothingLost();
             killer.counts().forEach((moment, count) -> System.out.printf("%4d kills %s%n", count, moment.words));

@@ -14,7 +14,7 @@ import io.quarkiverse.raftconfig.history.LocalRead;
 import io.quarkiverse.raftconfig.history.Request;
 import io.quarkiverse.raftconfig.history.Response;
 import io.quarkiverse.raftconfig.it.cluster.Replica;
-import io.quarkiverse.raftconfig.it.cluster.Reply;
+import io.quarkiverse.raftconfig.it.http.Reply;
 
 /**
  * One client, which performs one operation after the other, through any replica, and records the answers. Some of its writes

@@ -26,8 +26,8 @@ import io.quarkiverse.raftconfig.history.Response;
 import io.quarkiverse.raftconfig.history.Verdict;
 import io.quarkiverse.raftconfig.it.cluster.Cluster;
 import io.quarkiverse.raftconfig.it.cluster.Replica;
-import io.quarkiverse.raftconfig.it.cluster.Reply;
 import io.quarkiverse.raftconfig.it.cluster.network.Relay;
+import io.quarkiverse.raftconfig.it.http.Reply;
 
 /** Clients that work on one {@link Round} after the other, and the checks of their answers. */
 public final class Clients implements AutoCloseable {

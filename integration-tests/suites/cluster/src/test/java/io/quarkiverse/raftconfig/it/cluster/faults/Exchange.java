@@ -11,7 +11,7 @@ import io.quarkiverse.raftconfig.history.Guard;
 import io.quarkiverse.raftconfig.history.Request;
 import io.quarkiverse.raftconfig.history.Response;
 import io.quarkiverse.raftconfig.it.cluster.Replica;
-import io.quarkiverse.raftconfig.it.cluster.Reply;
+import io.quarkiverse.raftconfig.it.http.Reply;
 
 /** A {@link Request} over HTTP. */
 record Exchange(Request request, String method, @Nullable String body, List<String> headers) {

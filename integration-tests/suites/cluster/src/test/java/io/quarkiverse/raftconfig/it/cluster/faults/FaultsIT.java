@@ -23,10 +23,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.quarkiverse.raftconfig.it.cluster.Cluster;
 import io.quarkiverse.raftconfig.it.cluster.Percentiles;
 import io.quarkiverse.raftconfig.it.cluster.Replica;
-import io.quarkiverse.raftconfig.it.cluster.Reply;
-import io.quarkiverse.raftconfig.it.cluster.fixtures.Api;
 import io.quarkiverse.raftconfig.it.cluster.network.Network;
 import io.quarkiverse.raftconfig.it.cluster.network.RelayedReplicas;
+import io.quarkiverse.raftconfig.it.http.Reply;
 
 /**
  * Three replicas on a bad network, under clients whose whole history is judged. They have the default election timeout T, so a
@@ -55,7 +54,7 @@ class FaultsIT {
             network.isolate(leader, majority);
 
             // then it steps down by itself: no message with a newer term can reach it
-            await().atMost(SOON).until(() -> Api.leader(leader) == null);
+            await().atMost(SOON).until(() -> leader.api().leader() == null);
             assertThat(role(leader)).isNotEqualTo("LEADER");
 
             // and rejects writes and linearizable reads, while the others continue

@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.it.cluster.Cluster;
 import io.quarkiverse.raftconfig.it.cluster.Replica;
-import io.quarkiverse.raftconfig.it.cluster.Reply;
-import io.quarkiverse.raftconfig.it.cluster.fixtures.Api;
+import io.quarkiverse.raftconfig.it.cluster.fixtures.Requests;
+import io.quarkiverse.raftconfig.it.http.Reply;
 
 /**
  * A value is written once after a successful trial, and not at all after another one. Soon after a trial, whatever has ended
@@ -35,7 +35,7 @@ final class TrialsPromise implements Promise {
     public void use(Replica replica) {
         if (trial == null) {
             String value = "tried " + ++begun;
-            String path = Api.property(BANNER) + "?trial=10s&unjudged=accept&comment=" + comment(begun);
+            String path = Requests.property(BANNER) + "?trial=10s&unjudged=accept&comment=" + comment(begun);
             trial = CompletableFuture.supplyAsync(() -> {
                 try {
                     return replica.ask(PATIENCE, "PUT", path, value);
@@ -57,7 +57,7 @@ final class TrialsPromise implements Promise {
         Replica leader = healed.awaitLeader(SOON);
 
         // The history shows how often it was written.
-        Reply history = leader.ask(PATIENCE, "GET", Api.property(BANNER) + "/history", null);
+        Reply history = leader.ask(PATIENCE, "GET", Requests.property(BANNER) + "/history", null);
         int writes = Collections.frequency(history.json().findValuesAsText("comment"), comment(begun));
         written += writes;
         if (reply == null || reply.status() >= 500) {
@@ -66,10 +66,10 @@ final class TrialsPromise implements Promise {
             assertThat(writes).as("after %s: %s", reply.body(), history.body()).isEqualTo(reply.isSuccess() ? 1 : 0);
         }
 
-        Reply stored = leader.ask(PATIENCE, "GET", Api.property(BANNER), null);
+        Reply stored = leader.ask(PATIENCE, "GET", Requests.property(BANNER), null);
         String value = stored.isSuccess() ? stored.json().path("value").textValue() : DEPLOYED;
         await().atMost(SOON).ignoreExceptions()
-                .until(() -> healed.replicas().stream().allMatch(it -> Api.injectedBanner(it).equals(value)));
+                .until(() -> healed.replicas().stream().allMatch(it -> Requests.injectedBanner(it).equals(value)));
     }
 
     @Override

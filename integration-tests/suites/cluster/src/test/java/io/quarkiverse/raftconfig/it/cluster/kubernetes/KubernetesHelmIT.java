@@ -208,7 +208,8 @@ class KubernetesHelmIT {
     /** The IP address of a member that is upgraded already, or else of the one that is upgraded last. */
     private static String memberThatStays(String tag) {
         List<String> members = readyMembers();
-        return members.stream().filter(it -> it.contains(":" + tag + " ")).findFirst().orElse(members.getFirst()).split(" ", -1)[1];
+        return members.stream().filter(it -> it.contains(":" + tag + " ")).findFirst().orElse(members.getFirst()).split(" ",
+                -1)[1];
     }
 
     /** The image and the IP address of each, in the order of their names. */

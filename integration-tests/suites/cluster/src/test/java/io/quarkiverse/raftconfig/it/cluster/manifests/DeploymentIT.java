@@ -22,8 +22,8 @@ import io.quarkiverse.raftconfig.it.Ports;
 import io.quarkiverse.raftconfig.it.cluster.Cluster;
 import io.quarkiverse.raftconfig.it.cluster.Orphans;
 import io.quarkiverse.raftconfig.it.cluster.Replica;
-import io.quarkiverse.raftconfig.it.cluster.fixtures.Api;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.Fleet;
+import io.quarkiverse.raftconfig.it.cluster.fixtures.Requests;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.ThreeReplicas;
 
 /**
@@ -54,9 +54,9 @@ class DeploymentIT {
             pods.with("QUARKUS_RAFT_CONFIG_FOLLOWERS_PORT", port);
             List<Replica> shop = pods.scale(0, 3);
             shop.forEach(it -> it.awaitReady(START_TIMEOUT));
-            Api.write(shop.get(0), "shop.banner", "Welcome");
-            Api.write(shop.get(0), "%orders.shop.banner", "Your orders");
-            Api.write(shop.get(0), "shop.discount-percent", "10");
+            shop.get(0).api().write("shop.banner", "Welcome");
+            shop.get(0).api().write("%orders.shop.banner", "Your orders");
+            shop.get(0).api().write("shop.discount-percent", "10");
 
             // when two pods of the orders are started with a token, then they are ready, and read both
             Map<String, String> environment = Manifests.documented(DOCS.resolve("reference/followers.md"),
@@ -64,10 +64,10 @@ class DeploymentIT {
             environment.replaceAll((name, value) -> value.replace(PORT, port));
             scale(FEW, environment, pods.jvmOptions());
             awaitAll(shop, "Your orders, 10 % off");
-            assertThat(Api.injectedBanner(shop.get(0))).isEqualTo("Welcome");
+            assertThat(Requests.injectedBanner(shop.get(0))).isEqualTo("Welcome");
 
             // when a value changes that they keep in a field, then the members count them until they have restarted
-            Api.write(shop.get(0), "orders.title", "My orders");
+            shop.get(0).api().write("orders.title", "My orders");
             awaitOldTitles(shop, 2);
             orders.getFirst().stop();
             orders.getFirst().start();
@@ -78,17 +78,17 @@ class DeploymentIT {
             // when there are twenty, then they read both too, and a change reaches all
             scale(MANY, environment, pods.jvmOptions());
             awaitAll(shop, "Your orders, 10 % off");
-            Api.write(shop.get(1), "shop.discount-percent", "20");
+            shop.get(1).api().write("shop.discount-percent", "20");
             awaitAll(shop, "Your orders, 20 % off");
             awaitOldTitles(shop, 1);
 
             // when there are two again, then the others leave nothing behind
             scale(FEW, environment, pods.jvmOptions());
-            Api.write(shop.get(2), "%orders.shop.banner", "All your orders");
+            shop.get(2).api().write("%orders.shop.banner", "All your orders");
             awaitAll(shop, "All your orders, 20 % off");
             for (Replica member : shop) {
                 assertThat(Fleet.voters(member)).containsExactly("shop-0", "shop-1", "shop-2");
-                assertThat(Api.at(member).get(Fleet.MEMBERS).jsonPath().getList("committed.members")).hasSize(3);
+                assertThat(Requests.at(member).get(Fleet.MEMBERS).jsonPath().getList("committed.members")).hasSize(3);
             }
             try (Stream<Path> left = Files.walk(directory)) {
                 assertThat(left.filter(it -> it.toString().contains("orders-")).filter(Files::isRegularFile))

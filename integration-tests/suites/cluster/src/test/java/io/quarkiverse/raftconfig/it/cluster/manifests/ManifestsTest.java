@@ -157,7 +157,8 @@ class ManifestsTest {
                 .findFirst().orElseThrow();
         assertThat(set.getSpec().getVolumeClaimTemplates()).extracting(claim -> claim.getMetadata().getName())
                 .containsExactly(mount.getName());
-        assertThat(set.getSpec().getVolumeClaimTemplates().getFirst().getSpec().getAccessModes()).containsExactly("ReadWriteOnce");
+        assertThat(set.getSpec().getVolumeClaimTemplates().getFirst().getSpec().getAccessModes())
+                .containsExactly("ReadWriteOnce");
 
         // and that volume outlives the pod, the scaling and the set
         assertThat(set.getSpec().getPersistentVolumeClaimRetentionPolicy().getWhenDeleted()).isEqualTo("Retain");

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 import io.quarkiverse.raftconfig.it.cluster.Cluster;
 import io.quarkiverse.raftconfig.it.cluster.Replica;
-import io.quarkiverse.raftconfig.it.cluster.Reply;
+import io.quarkiverse.raftconfig.it.http.Reply;
 
 /** What autoscalers and overlays do to the generated StatefulSet. Real processes take the place of pods. */
 @Tag("processes")

@@ -14,9 +14,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 import io.quarkiverse.raftconfig.it.cluster.Cluster;
 import io.quarkiverse.raftconfig.it.cluster.Replica;
-import io.quarkiverse.raftconfig.it.cluster.fixtures.Api;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.Fleet;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.LongLimits;
+import io.quarkiverse.raftconfig.it.cluster.fixtures.Requests;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.SteadyWrites;
 
 /**
@@ -95,7 +95,7 @@ class StatefulSetIT {
     private static void awaitMembers(List<Replica> at, int voters, int learners) {
         Awaitility.await().atMost(SOON).pollInterval(Duration.ofMillis(50)).untilAsserted(() -> {
             for (Replica replica : at) {
-                var members = Api.at(replica).get("/raft-config/v1/members").jsonPath();
+                var members = Requests.at(replica).get("/raft-config/v1/members").jsonPath();
                 assertThat(members.getList("committed.members.findAll { it.voter }")).hasSize(voters);
                 assertThat(members.getList("committed.members.findAll { !it.voter }")).hasSize(learners);
             }

@@ -1,8 +1,6 @@
 package io.quarkiverse.raftconfig.it.cluster.operations;
 
-import static io.quarkiverse.raftconfig.it.cluster.fixtures.Api.at;
-import static io.quarkiverse.raftconfig.it.cluster.fixtures.Api.readLinearizable;
-import static io.quarkiverse.raftconfig.it.cluster.fixtures.Api.write;
+import static io.quarkiverse.raftconfig.it.cluster.fixtures.Requests.at;
 import static io.quarkiverse.raftconfig.it.cluster.fixtures.ThreeReplicas.app;
 import static io.quarkiverse.raftconfig.it.cluster.fixtures.ThreeReplicas.jar;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -33,10 +31,10 @@ import io.quarkiverse.raftconfig.it.Ports;
 import io.quarkiverse.raftconfig.it.cluster.Cluster;
 import io.quarkiverse.raftconfig.it.cluster.Orphans;
 import io.quarkiverse.raftconfig.it.cluster.Replica;
-import io.quarkiverse.raftconfig.it.cluster.Reply;
-import io.quarkiverse.raftconfig.it.cluster.fixtures.Api;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.ClusterTest;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.Followers;
+import io.quarkiverse.raftconfig.it.cluster.fixtures.Requests;
+import io.quarkiverse.raftconfig.it.http.Reply;
 
 /** What can only go wrong in a native executable, or between executables and JVMs. */
 @Tag("native")
@@ -105,7 +103,7 @@ class ExecutableIT {
         HttpResponse<String> response = HttpClient.newHttpClient().send(request, HttpResponse.BodyHandlers.ofString());
 
         assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
-        assertThat(readLinearizable(replica, "shop.banner")).isEqualTo("Łódź");
+        assertThat(replica.api().readLinearizable("shop.banner")).isEqualTo("Łódź");
     }
 
     @Test
@@ -123,14 +121,14 @@ class ExecutableIT {
     void aLogLevelFollows(Cluster cluster) {
         Replica replica = cluster.replicas().getFirst();
 
-        write(replica, "quarkus.log.level", "DEBUG");
+        replica.api().write("quarkus.log.level", "DEBUG");
         try {
             await().atMost(PATIENCE).until(() -> {
                 replica.get("/shop/quote?item=none");
                 return replica.logTail(200).contains(" DEBUG ");
             });
         } finally {
-            at(replica).delete(Api.property("quarkus.log.level")).then().statusCode(200);
+            at(replica).delete(Requests.property("quarkus.log.level")).then().statusCode(200);
         }
     }
 
@@ -146,9 +144,9 @@ class ExecutableIT {
             follower.set("QUARKUS_RAFT_CONFIG_FOLLOW_TOKEN", tool(0, member, "token").strip());
             follower.start();
             follower.awaitReady(Cluster.START_TIMEOUT);
-            write(member, "shop.banner", "followed");
+            member.api().write("shop.banner", "followed");
 
-            await().atMost(PATIENCE).until(() -> Api.injectedBanner(follower), "followed"::equals);
+            await().atMost(PATIENCE).until(() -> Requests.injectedBanner(follower), "followed"::equals);
         }
     }
 
@@ -159,7 +157,7 @@ class ExecutableIT {
             jvms.start();
             Replica survivor = jvms.replicas().getFirst();
             String data = survivor.dataDirectory().toString();
-            write(survivor, "shop.banner", "what is left");
+            survivor.api().write("shop.banner", "what is left");
             tool(3, survivor, "verify", data);
             jvms.replicas().forEach(Replica::kill);
 
@@ -173,7 +171,7 @@ class ExecutableIT {
             survivor.start();
             survivor.awaitReady(Cluster.START_TIMEOUT);
             at(survivor).get(API + "status").then().body("membership.voters.size()", is(1));
-            assertThat(readLinearizable(survivor, "shop.banner")).isEqualTo("what is left");
+            assertThat(survivor.api().readLinearizable("shop.banner")).isEqualTo("what is left");
         }
     }
 

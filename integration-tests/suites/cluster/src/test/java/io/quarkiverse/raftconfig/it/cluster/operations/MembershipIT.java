@@ -13,10 +13,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 import io.quarkiverse.raftconfig.it.cluster.Replica;
-import io.quarkiverse.raftconfig.it.cluster.fixtures.Api;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.Fleet;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.FleetOfTest;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.Repetitions;
+import io.quarkiverse.raftconfig.it.cluster.fixtures.Requests;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.SteadyWrites;
 import io.restassured.http.ContentType;
 import io.restassured.response.Response;
@@ -39,7 +39,7 @@ class MembershipIT {
             writes.report("the three that founded the cluster");
 
             // when the leadership is handed over, by request
-            Fleet.handOver("a".equals(Api.leader(a)) ? b : a, founders);
+            Fleet.handOver("a".equals(a.api().leader()) ? b : a, founders);
             writes.awaitMore(100);
             writes.report("the leadership handed over");
 
@@ -53,7 +53,7 @@ class MembershipIT {
             writes.report("three to five");
 
             // and then three of the five stay: the leader is left out
-            if (!List.of("a", "b").contains(Api.leader(e))) {
+            if (!List.of("a", "b").contains(e.api().leader())) {
                 Fleet.handOver(a, List.of(a, b, c, d, e));
             }
             writes.goThrough(List.of(c, d, e));
@@ -91,11 +91,11 @@ class MembershipIT {
             List.of(c, d, f).forEach(writes::assertNothingLostAt);
 
             // when it is backed up, and restored into a new cluster, then all is there as well
-            byte[] backup = Api.at(f).get("/raft-config/v1/backup").then().statusCode(200).extract().asByteArray();
+            byte[] backup = Requests.at(f).get("/raft-config/v1/backup").then().statusCode(200).extract().asByteArray();
             Replica alone = fleet.alone("alone");
-            Response restored = Api.at(alone).contentType(ContentType.BINARY).body(backup).post("/raft-config/v1/restore");
+            Response restored = Requests.at(alone).contentType(ContentType.BINARY).body(backup).post("/raft-config/v1/restore");
             assertThat(restored.statusCode()).as(restored.asString()).isEqualTo(200);
-            assertThat(Api.revision(alone)).isEqualTo(Api.revision(f));
+            assertThat(alone.api().revision()).isEqualTo(f.api().revision());
             writes.assertNothingLostAt(alone);
         }
     }
@@ -114,7 +114,7 @@ class MembershipIT {
             for (String id : List.of("d", "e", "f")) {
                 Replica newcomer = fleet.newcomer(id);
                 Replica leaving = members.removeFirst();
-                String what = leaving + ", which " + (leaving.id().equals(Api.leader(leaving)) ? "leads" : "follows");
+                String what = leaving + ", which " + (leaving.id().equals(leaving.api().leader()) ? "leads" : "follows");
                 writes.awaitMore(100);
                 writes.report(newcomer + " starts");
                 members.add(newcomer);
@@ -139,7 +139,7 @@ class MembershipIT {
             members.forEach(it -> it.awaitReady(Fleet.TIMEOUT));
             members.forEach(writes::assertNothingLostAt);
             members.forEach(it -> Fleet.awaitVoters(it, members));
-            Api.write(members.getFirst(), "shop.banner", "without the old three");
+            members.getFirst().api().write("shop.banner", "without the old three");
         }
     }
 
@@ -206,8 +206,8 @@ class MembershipIT {
             assertThat(d.status().json().path("role").asText()).isEqualTo("LEARNER");
             for (int i = 0; i < 30; i++) {
                 String value = Integer.toString(i);
-                Api.write(founders.get(i % 3), "shop.learner", value);
-                assertThat(Api.readLinearizable(d, "shop.learner")).isEqualTo(value);
+                founders.get(i % 3).api().write("shop.learner", value);
+                assertThat(d.api().readLinearizable("shop.learner")).isEqualTo(value);
             }
             assertThat(Fleet.voters(d)).containsExactly("a", "b", "c");
             writes.report("reads through the learner");

@@ -20,9 +20,9 @@ import org.junit.jupiter.api.Test;
 
 import io.quarkiverse.raftconfig.it.cluster.Cluster;
 import io.quarkiverse.raftconfig.it.cluster.Replica;
-import io.quarkiverse.raftconfig.it.cluster.Reply;
-import io.quarkiverse.raftconfig.it.cluster.fixtures.Api;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.ClusterTest;
+import io.quarkiverse.raftconfig.it.cluster.fixtures.Requests;
+import io.quarkiverse.raftconfig.it.http.Reply;
 
 /** Secrets stay encrypted and readable while their key is changed. */
 @Tag("processes")
@@ -62,7 +62,8 @@ class SecretsIT {
         }
         await().atMost(ONE_MINUTE).untilAsserted(() -> assertThat(cluster.replicas()).allSatisfy(
                 it -> assertThat(it.status().json().path("secrets").path("problem").isNull()).isTrue()));
-        Api.at(cluster.replicas().getFirst()).contentType("application/json").body("{}").post("/raft-config/v1/secrets/encrypt")
+        Requests.at(cluster.replicas().getFirst()).contentType("application/json").body("{}")
+                .post("/raft-config/v1/secrets/encrypt")
                 .then()
                 .statusCode(200);
         // One shows what a second round of restarts would.

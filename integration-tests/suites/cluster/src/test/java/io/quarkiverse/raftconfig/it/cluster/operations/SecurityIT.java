@@ -16,8 +16,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 import io.quarkiverse.raftconfig.it.cluster.Cluster;
 import io.quarkiverse.raftconfig.it.cluster.Replica;
-import io.quarkiverse.raftconfig.it.cluster.fixtures.Api;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.Certificates;
+import io.quarkiverse.raftconfig.it.cluster.fixtures.Requests;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.SteadyWrites;
 
 /** Which peers may connect to the peer port of replicas that have certificates. {@link RollingRestartIT} covers a secret. */
@@ -91,7 +91,7 @@ class SecurityIT {
     }
 
     private static void awaitProblem(Replica at, Replica peer, String problem) {
-        await().atMost(SOON).untilAsserted(() -> assertThat(Api.at(at).get("/raft-config/v1/status").jsonPath()
+        await().atMost(SOON).untilAsserted(() -> assertThat(Requests.at(at).get("/raft-config/v1/status").jsonPath()
                 .getString("peers.find { it.id == '" + peer + "' }.problem")).contains(problem));
     }
 

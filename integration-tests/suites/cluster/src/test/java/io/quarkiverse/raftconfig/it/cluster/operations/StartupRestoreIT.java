@@ -18,8 +18,8 @@ import org.junit.jupiter.api.Test;
 import io.quarkiverse.raftconfig.it.Ports;
 import io.quarkiverse.raftconfig.it.cluster.Cluster;
 import io.quarkiverse.raftconfig.it.cluster.Replica;
-import io.quarkiverse.raftconfig.it.cluster.fixtures.Api;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.LongLimits;
+import io.quarkiverse.raftconfig.it.cluster.fixtures.Requests;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.ThreeReplicas;
 import io.restassured.http.ContentType;
 
@@ -46,14 +46,14 @@ class StartupRestoreIT {
             old.set(SETTING + "_IF_PRESENT", FILES.toString());
             old.start();
             old.awaitReady(Cluster.START_TIMEOUT);
-            Api.write(old, "seller.currency", "CHF");
-            Api.write(old, "bank.password", "of the bank");
-            IntStream.range(0, 10).forEach(it -> Api.write(old, "text." + it, "x".repeat(60_000)));
+            old.api().write("seller.currency", "CHF");
+            old.api().write("bank.password", "of the bank");
+            IntStream.range(0, 10).forEach(it -> old.api().write("text." + it, "x".repeat(60_000)));
             Map.of("seller.currency", "USD", "bank.password", "for a moment")
-                    .forEach((name, value) -> Api.at(old).queryParam("until", "10s").header("If-Match", "*")
-                            .contentType(ContentType.TEXT).body(value).put(Api.property(name)).then().statusCode(200));
-            Files.write(BACKUP, Api.at(old).get("/raft-config/v1/backup").then().statusCode(200).extract().asByteArray());
-            soon().until(() -> Api.readLinearizable(old, "seller.currency").equals("CHF"));
+                    .forEach((name, value) -> Requests.at(old).queryParam("until", "10s").header("If-Match", "*")
+                            .contentType(ContentType.TEXT).body(value).put(Requests.property(name)).then().statusCode(200));
+            Files.write(BACKUP, Requests.at(old).get("/raft-config/v1/backup").then().statusCode(200).extract().asByteArray());
+            soon().until(() -> old.api().readLinearizable("seller.currency").equals("CHF"));
         }
     }
 
@@ -82,7 +82,7 @@ class StartupRestoreIT {
             assertThat(last.get("/raft-config/v1/plans").body()).doesNotContain("bank.password");
 
             // when a member starts again after a write, then that write stays
-            Api.write(last, "seller.currency", "GBP");
+            last.api().write("seller.currency", "GBP");
             last.stop();
             cluster.start();
             assertThat(last.get("/shop/config").body()).contains("GBP");

@@ -27,11 +27,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.quarkiverse.raftconfig.it.cluster.Cluster;
 import io.quarkiverse.raftconfig.it.cluster.Percentiles;
 import io.quarkiverse.raftconfig.it.cluster.Replica;
-import io.quarkiverse.raftconfig.it.cluster.Reply;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.Followers;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.LongLimits;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.StoreMembers;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.ThreeReplicas;
+import io.quarkiverse.raftconfig.it.http.Reply;
 
 /**
  * Three members of the ready-made store have 30 applications, each with a login of its own. The team of orders writes as fast

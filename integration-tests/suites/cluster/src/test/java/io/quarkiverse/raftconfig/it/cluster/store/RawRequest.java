@@ -16,9 +16,9 @@ import java.util.Map;
 import java.util.TreeMap;
 
 import io.quarkiverse.raftconfig.it.cluster.Replica;
-import io.quarkiverse.raftconfig.it.cluster.Reply;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.ApiDocument;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.StoreMembers;
+import io.quarkiverse.raftconfig.it.http.Reply;
 
 /**
  * A request to the HTTP API of {@link StoreMembers}. Unlike the JDK's client, it gets a response that comes before the body was

@@ -21,11 +21,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.quarkiverse.raftconfig.it.Ports;
 import io.quarkiverse.raftconfig.it.cluster.Cluster;
 import io.quarkiverse.raftconfig.it.cluster.Replica;
-import io.quarkiverse.raftconfig.it.cluster.Reply;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.LongLimits;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.Shell;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.StoreMembers;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.ThreeReplicas;
+import io.quarkiverse.raftconfig.it.http.Reply;
 
 /** The ready-made store learns how the starts of the shop end, which follows it as {@code orders} with a token of its own. */
 @Tag("processes")
@@ -150,6 +150,7 @@ class ReportedStartsIT {
 
     private Reply ask(String user, String method, String path, @Nullable String body) {
         String credentials = Base64.getEncoder().encodeToString((user + ":of-" + user).getBytes(StandardCharsets.UTF_8));
-        return store.replicas().getFirst().ask(Cluster.START_TIMEOUT, method, path, body, "Authorization", "Basic " + credentials);
+        return store.replicas().getFirst().ask(Cluster.START_TIMEOUT, method, path, body, "Authorization",
+                "Basic " + credentials);
     }
 }

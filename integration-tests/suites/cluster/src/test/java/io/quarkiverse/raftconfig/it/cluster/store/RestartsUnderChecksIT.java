@@ -20,10 +20,10 @@ import org.junit.jupiter.api.Test;
 import io.quarkiverse.raftconfig.it.Ports;
 import io.quarkiverse.raftconfig.it.cluster.Cluster;
 import io.quarkiverse.raftconfig.it.cluster.Replica;
-import io.quarkiverse.raftconfig.it.cluster.Reply;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.LongLimits;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.StoreMembers;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.ThreeReplicas;
+import io.quarkiverse.raftconfig.it.http.Reply;
 
 /**
  * The members of the ready-made store restart one by one, while {@code orders} checks writes and tries a value.
@@ -113,7 +113,8 @@ class RestartsUnderChecksIT {
         Replica instance = new Replica("orders", Ports.free(), DIRECTORY.resolve("orders"),
                 Path.of(ThreeReplicas.required("cluster.orders")), LongLimits.JVM,
                 Map.of("quarkus.raft-config.follow", StoreMembers.followed(store), "quarkus.raft-config.application", "orders",
-                        "quarkus.raft-config.peer.secret", store.replicas().getFirst().setting("quarkus.raft-config.peer.secret")));
+                        "quarkus.raft-config.peer.secret",
+                        store.replicas().getFirst().setting("quarkus.raft-config.peer.secret")));
         instance.set("quarkus.raft-config.data-dir", "");
         return instance;
     }

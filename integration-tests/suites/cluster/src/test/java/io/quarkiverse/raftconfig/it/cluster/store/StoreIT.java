@@ -20,8 +20,8 @@ import org.junit.jupiter.api.io.TempDir;
 import io.quarkiverse.raftconfig.it.Ports;
 import io.quarkiverse.raftconfig.it.cluster.Cluster;
 import io.quarkiverse.raftconfig.it.cluster.Replica;
-import io.quarkiverse.raftconfig.it.cluster.fixtures.Api;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.LongLimits;
+import io.quarkiverse.raftconfig.it.cluster.fixtures.Requests;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.StorePage;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.ThreeReplicas;
 import io.restassured.http.ContentType;
@@ -74,8 +74,8 @@ class StoreIT {
         try (Replica shop = process("shop", ThreeReplicas.app()); Replica store = store()) {
             // given the backup of a shop that was its own store
             start(shop);
-            Api.write(shop, "shop.banner", "Moved");
-            byte[] backup = Api.at(shop).get("/raft-config/v1/backup").asByteArray();
+            shop.api().write("shop.banner", "Moved");
+            byte[] backup = Requests.at(shop).get("/raft-config/v1/backup").asByteArray();
             shop.stop();
             shop.wipe();
 
@@ -89,7 +89,7 @@ class StoreIT {
             start(shop);
 
             // then it has its value
-            assertThat(Api.injectedBanner(shop)).isEqualTo("Moved");
+            assertThat(Requests.injectedBanner(shop)).isEqualTo("Moved");
         }
     }
 
@@ -116,7 +116,7 @@ class StoreIT {
             // until it has its own value
             assertThat(put(as("olga", store), "%orders.shop.banner", "Own")).isEqualTo(201);
             start(orders);
-            assertThat(Api.injectedBanner(orders)).isEqualTo("Own");
+            assertThat(Requests.injectedBanner(orders)).isEqualTo("Own");
         }
     }
 
@@ -143,7 +143,7 @@ class StoreIT {
             start(orders);
 
             // then it has its secret without a key, and nothing of the other one
-            assertThat(Api.injectedBanner(orders)).isEqualTo("Secret");
+            assertThat(Requests.injectedBanner(orders)).isEqualTo("Secret");
             for (String path : List.of("properties", "revisions", "export", "diff?from=0")) {
                 assertThat(orders.get("/raft-config/v1/" + path).body()).as(path).contains("%orders.")
                         .doesNotContain("billing");
@@ -161,12 +161,12 @@ class StoreIT {
                     .statusCode(200)
                     .body("tokens[0].id", is(token.getString("id")));
             assertThat(put(as("admin", store).header("If-Match", "*"), "%orders.shop.banner", "Restored")).isEqualTo(200);
-            soon().until(() -> Api.injectedBanner(orders), "Restored"::equals);
+            soon().until(() -> Requests.injectedBanner(orders), "Restored"::equals);
 
             // when its token is withdrawn, then it keeps its values, and does not start again
             as("admin", store).delete(TOKENS + "/" + token.getString("id")).then().statusCode(200);
             soon().untilAsserted(() -> assertThat(orders.log()).content().containsPattern("ERROR .*RAFTCFG01249"));
-            assertThat(Api.injectedBanner(orders)).isEqualTo("Restored");
+            assertThat(Requests.injectedBanner(orders)).isEqualTo("Restored");
             assertThat(orders.get("/q/health/ready").status()).isEqualTo(200);
             soon().untilAsserted(() -> assertThat(orders.get("/q/health/group/raft-config").body()).contains("is rejected"));
             orders.stop();
@@ -201,10 +201,10 @@ class StoreIT {
     }
 
     private static RequestSpecification as(String user, Replica store) {
-        return Api.at(store).auth().preemptive().basic(user, "of-" + user);
+        return Requests.at(store).auth().preemptive().basic(user, "of-" + user);
     }
 
     private static int put(RequestSpecification request, String name, String value) {
-        return request.contentType(ContentType.TEXT).body(value).put(Api.property(name)).statusCode();
+        return request.contentType(ContentType.TEXT).body(value).put(Requests.property(name)).statusCode();
     }
 }

@@ -30,9 +30,9 @@ import io.quarkiverse.raftconfig.it.PathSpellings;
 import io.quarkiverse.raftconfig.it.Ports;
 import io.quarkiverse.raftconfig.it.cluster.Cluster;
 import io.quarkiverse.raftconfig.it.cluster.Replica;
-import io.quarkiverse.raftconfig.it.cluster.fixtures.Api;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.LongLimits;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.Operator;
+import io.quarkiverse.raftconfig.it.cluster.fixtures.Requests;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.Shell;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.ThreeReplicas;
 import io.restassured.specification.RequestSpecification;
@@ -195,7 +195,7 @@ class StoreLoginIT {
     }
 
     private static RequestSpecification browser(Replica store) {
-        return Api.at(store).redirects().follow(false);
+        return Requests.at(store).redirects().follow(false);
     }
 
     private Replica store() {

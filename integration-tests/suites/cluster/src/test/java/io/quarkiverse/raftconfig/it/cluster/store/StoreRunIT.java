@@ -19,8 +19,8 @@ import io.quarkiverse.raftconfig.it.Ports;
 import io.quarkiverse.raftconfig.it.cluster.Cluster;
 import io.quarkiverse.raftconfig.it.cluster.Orphans;
 import io.quarkiverse.raftconfig.it.cluster.Replica;
-import io.quarkiverse.raftconfig.it.cluster.fixtures.Api;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.LongLimits;
+import io.quarkiverse.raftconfig.it.cluster.fixtures.Requests;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.Shell;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.StorePage;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.ThreeReplicas;
@@ -66,7 +66,7 @@ class StoreRunIT {
 
             // then it uses them
             assertThat(printed.getFirst()).contains("+ shop.banner: \"Welcome\"", "Keep these in the file:");
-            soon().until(() -> Api.injectedBanner(service), "Hello"::equals);
+            soon().until(() -> Requests.injectedBanner(service), "Hello"::equals);
         }
 
         // when they are promoted, then the second store has them

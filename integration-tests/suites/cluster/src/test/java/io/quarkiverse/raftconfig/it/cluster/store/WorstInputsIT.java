@@ -35,10 +35,10 @@ import io.quarkiverse.raftconfig.it.FileKind.Shape;
 import io.quarkiverse.raftconfig.it.cluster.Cluster;
 import io.quarkiverse.raftconfig.it.cluster.Percentiles;
 import io.quarkiverse.raftconfig.it.cluster.Replica;
-import io.quarkiverse.raftconfig.it.cluster.Reply;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.ApiDocument;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.StoreMembers;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.ThreeReplicas;
+import io.quarkiverse.raftconfig.it.http.Reply;
 
 /**
  * Three members of the ready-made store run with the heap and the options of their image, and the default time limits. One team

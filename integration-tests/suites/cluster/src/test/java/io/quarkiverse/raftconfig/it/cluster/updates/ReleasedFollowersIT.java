@@ -22,12 +22,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 
 import io.quarkiverse.raftconfig.it.cluster.Cluster;
 import io.quarkiverse.raftconfig.it.cluster.Replica;
-import io.quarkiverse.raftconfig.it.cluster.Reply;
-import io.quarkiverse.raftconfig.it.cluster.fixtures.Api;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.Followers;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.Operator;
+import io.quarkiverse.raftconfig.it.cluster.fixtures.Requests;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.SteadyWrites;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.ThreeReplicas;
+import io.quarkiverse.raftconfig.it.http.Reply;
 
 /**
  * A rolling update of a shared store, and the way back. Each follower is an application of its own, and accepts only numbers as
@@ -150,7 +150,7 @@ class ReleasedFollowersIT {
                         () -> assertThat(rejected(operator.patch(DRY_RUN, name + "=banana"))).doesNotContain("banana"));
                 String value = String.valueOf(++banner);
                 long revision = operator.write(name + "=" + value);
-                soon().until(() -> Api.injectedBanner(application), value::equals);
+                soon().until(() -> Requests.injectedBanner(application), value::equals);
                 if (through.equals(application)) {
                     assertUndoes(operator, revision);
                 } else {

@@ -11,10 +11,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 import io.quarkiverse.raftconfig.it.cluster.Replica;
-import io.quarkiverse.raftconfig.it.cluster.fixtures.Api;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.Fleet;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.FleetOfTest;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.Operator;
+import io.quarkiverse.raftconfig.it.cluster.fixtures.Requests;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.ThreeReplicas;
 import io.restassured.http.ContentType;
 
@@ -57,10 +57,10 @@ class ReleasedSnapshotsIT {
 
     private static void writeMoreThanLogsHold(List<Replica> replicas) {
         for (int i = 0; i < 3 * LARGE_PROPERTIES; i++) {
-            Api.write(replicas.getFirst(), "shop.large-" + i % LARGE_PROPERTIES, i + "x".repeat(LARGE_VALUE_BYTES));
+            replicas.getFirst().api().write("shop.large-" + i % LARGE_PROPERTIES, i + "x".repeat(LARGE_VALUE_BYTES));
         }
         for (Replica replica : replicas) {
-            Api.at(replica).contentType(ContentType.JSON).body("{\"nodeId\": \"" + replica + "\"}")
+            Requests.at(replica).contentType(ContentType.JSON).body("{\"nodeId\": \"" + replica + "\"}")
                     .post(Operator.API + "snapshots")
                     .then().statusCode(200);
         }

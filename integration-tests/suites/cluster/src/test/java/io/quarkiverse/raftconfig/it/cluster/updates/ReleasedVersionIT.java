@@ -23,14 +23,15 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 
 import io.quarkiverse.raftconfig.it.cluster.Cluster;
 import io.quarkiverse.raftconfig.it.cluster.Replica;
-import io.quarkiverse.raftconfig.it.cluster.Reply;
-import io.quarkiverse.raftconfig.it.cluster.fixtures.Api;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.Fleet;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.FleetOfTest;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.Operator;
+import io.quarkiverse.raftconfig.it.cluster.fixtures.Requests;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.SteadyWrites;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.ThreeReplicas;
+import io.quarkiverse.raftconfig.it.cluster.fixtures.Trials;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.WatchReader;
+import io.quarkiverse.raftconfig.it.http.Reply;
 import io.restassured.http.ContentType;
 
 /** Replicas of the released version and of this one in the same cluster. */
@@ -90,7 +91,7 @@ class ReleasedVersionIT {
             }
 
             // and the watch has had every revision once
-            long last = Api.revision(replicas.getFirst());
+            long last = replicas.getFirst().api().revision();
             watch.awaitRevision(last);
             assertThat(watch.resets()).isZero();
             assertThat(watch.changes().keySet())
@@ -107,14 +108,15 @@ class ReleasedVersionIT {
 
     /** Writes of each kind with keys. */
     private static List<KeyedRequest> writeEachKind(Replica through) {
-        long earlier = Api.write(through, "shop.rolled-back", "earlier");
-        Api.write(through, "shop.rolled-back", "later");
+        long earlier = through.api().write("shop.rolled-back", "earlier");
+        through.api().write("shop.rolled-back", "later");
         return List.of(new KeyedRequest(through, "PUT", "properties/shop.plain", "plain"),
                 new KeyedRequest(through, "PUT", "properties/shop.password", "the lasting one"),
                 new KeyedRequest(through, "PATCH", "properties?until=1h", "{\"shop.sale\": \"on\", \"shop.absent\": null}",
                         "Content-Type", "application/merge-patch+json"),
                 new KeyedRequest(through, "PUT", "properties/shop.later?at=1h", "later"),
-                new KeyedRequest(through, "POST", "import", "shop.imported=1", "If-Match", "\"" + Api.revision(through) + "\""),
+                new KeyedRequest(through, "POST", "import", "shop.imported=1", "If-Match",
+                        "\"" + through.api().revision() + "\""),
                 new KeyedRequest(through, "POST", "rollbacks",
                         "{\"toRevision\": " + earlier + ", \"prefix\": \"shop.rolled-back\"}", "Content-Type",
                         "application/json"));
@@ -123,8 +125,8 @@ class ReleasedVersionIT {
     /** One version plans the end of an encrypted value, and the other one leads and ends it. */
     private static void assertTemporaryPasswordEnds(Replica through, Replica leader, List<Replica> replicas) {
         Fleet.handOver(leader, replicas);
-        Api.at(through).queryParam("until", "2s").header("If-Match", "*").contentType(ContentType.TEXT)
-                .body("the temporary one").put(Api.property("shop.password")).then().statusCode(200);
+        Requests.at(through).queryParam("until", "2s").header("If-Match", "*").contentType(ContentType.TEXT)
+                .body("the temporary one").put(Requests.property("shop.password")).then().statusCode(200);
         for (Replica replica : replicas) {
             Awaitility.await().atMost(Fleet.TIMEOUT).untilAsserted(() -> {
                 assertThat(replica.get(API + "plans").json().findValuesAsText("name")).as("the plans at %s", replica)
@@ -137,7 +139,7 @@ class ReleasedVersionIT {
 
     private static void assertAllTakePartInATrial(Replica through) {
         Operator.soon().untilAsserted(() -> {
-            Reply reply = Api.tryOutIdly(through, Map.of("shop.banner", "Tried through " + through));
+            Reply reply = Trials.tryOutIdly(through, Map.of("shop.banner", "Tried through " + through));
             assertThat(reply.status()).as(reply.body()).isEqualTo(200);
             assertThat(reply.json().at("/trial/unable").intValue()).isZero();
         });
@@ -151,8 +153,8 @@ class ReleasedVersionIT {
                 Replica replica = replicas.get(i);
                 Replica next = replicas.get((i + 1) % replicas.size());
                 String value = "through " + replica + ", led by " + leader;
-                long revision = Api.write(replica, "shop.banner", value);
-                assertThat(Api.readLocal(next, "shop.banner", revision)).isEqualTo(value);
+                long revision = replica.api().write("shop.banner", value);
+                assertThat(next.api().readLocal("shop.banner", revision)).isEqualTo(value);
                 new KeyedWrite("shop.news", value, replica).assertRepeatedAt(next);
             }
         }

@@ -11,10 +11,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 
 import io.quarkiverse.raftconfig.it.cluster.Cluster;
 import io.quarkiverse.raftconfig.it.cluster.Replica;
-import io.quarkiverse.raftconfig.it.cluster.Reply;
-import io.quarkiverse.raftconfig.it.cluster.fixtures.Api;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.Operator;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.SteadyWrites;
+import io.quarkiverse.raftconfig.it.http.Reply;
 
 /** Steps and checks of a rolling update. */
 final class Updates {
@@ -48,7 +47,7 @@ final class Updates {
 
     /** @param what a list of the API, whose first 1,000 entries are compared */
     static void assertSame(List<Replica> replicas, String what) {
-        long revision = replicas.stream().mapToLong(Api::revision).max().orElseThrow();
+        long revision = replicas.stream().mapToLong(it -> it.api().revision()).max().orElseThrow();
         String path = API + what + "?limit=1000&consistency=local&minRevision=" + revision;
         JsonNode expected = replicated(replicas.getFirst().get(path));
         assertThat(expected.path(what)).as("%s", expected).isNotEmpty();
