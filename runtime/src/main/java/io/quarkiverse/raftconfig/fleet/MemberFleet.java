@@ -96,34 +96,41 @@ public final class MemberFleet implements Fleet, MessageReceiver {
 
     @Override
     public CompletionStage<Bytes> answer(NodeId from, Bytes message) {
-        FeedFrame frame = FeedFrameCodec.decode(message);
-        CompletionStage<? extends FeedResponse> response;
-        if (frame instanceof FeedFrame.Builds report) {
-            applications.announced(from, report);
-            return CompletableFuture.completedFuture(message);
-        } else if (frame instanceof FeedFrame.Starts starts) {
-            var _ = applications.starts().add(starts.others());
-            return CompletableFuture.completedFuture(FeedFrameCodec.encode(FeedFrame.Starts.EMPTY));
-        } else if (frame instanceof FeedFrame.Logins logins) {
-            applications.logins().add(logins);
-            return CompletableFuture.completedFuture(Bytes.EMPTY);
-        } else if (frame instanceof FeedFrame.BackupOffer offer) {
-            return CompletableFuture.completedFuture(backupOffers.answer(from, offer));
-        } else if (frame instanceof FeedFrame.Census) {
-            return applications.census().thenApply(FeedFrameCodec::encode);
-        } else if (frame instanceof FeedFrame.Try request) {
-            return CompletableFuture.completedFuture(FeedFrameCodec.encode(participant.onTry(request, followers)));
-        } else if (frame instanceof FeedFrame.Ask ask && ask.request() instanceof FeedRequest.Await await) {
-            response = followers.await(await.revision(), FeedRequest.Await.shorter(ask.timeoutMillis()));
-        } else if (frame instanceof FeedFrame.Ask ask && ask.request() instanceof FeedRequest.Check check) {
-            response = applications.answer(check, ask.timeoutMillis());
-        } else if (frame instanceof FeedFrame.Ask ask && ask.request() instanceof FeedRequest.RollCall call) {
-            response = rollCalls.ofThisMember(call, ask.timeoutMillis());
-        } else {
-            return CompletableFuture.failedFuture(new RequestFailedException(RequestFailure.CONFLICT,
-                    "this version does not know the question"));
-        }
-        return response.thenApply(it -> FeedFrameCodec.encode(new FeedFrame.Answer(0, it)));
+        return switch (FeedFrameCodec.decode(message)) {
+            case FeedFrame.Builds report -> {
+                applications.announced(from, report);
+                yield CompletableFuture.completedFuture(message);
+            }
+            case FeedFrame.Starts starts -> {
+                var _ = applications.starts().add(starts.others());
+                yield CompletableFuture.completedFuture(FeedFrameCodec.encode(FeedFrame.Starts.EMPTY));
+            }
+            case FeedFrame.Logins logins -> {
+                applications.logins().add(logins);
+                yield CompletableFuture.completedFuture(Bytes.EMPTY);
+            }
+            case FeedFrame.BackupOffer offer -> CompletableFuture.completedFuture(backupOffers.answer(from, offer));
+            case FeedFrame.Census _ -> applications.census().thenApply(FeedFrameCodec::encode);
+            case FeedFrame.Try request ->
+                CompletableFuture.completedFuture(FeedFrameCodec.encode(participant.onTry(request, followers)));
+            case FeedFrame.Ask(_, long timeoutMillis, FeedRequest request) ->
+                respond(request, timeoutMillis).thenApply(it -> FeedFrameCodec.encode(new FeedFrame.Answer(0, it)));
+            case null, default -> unknownQuestion();
+        };
+    }
+
+    private CompletionStage<? extends FeedResponse> respond(FeedRequest request, long timeoutMillis) {
+        return switch (request) {
+            case FeedRequest.Await(long revision) -> followers.await(revision, FeedRequest.Await.shorter(timeoutMillis));
+            case FeedRequest.Check check -> applications.answer(check, timeoutMillis);
+            case FeedRequest.RollCall call -> rollCalls.ofThisMember(call, timeoutMillis);
+            case FeedRequest.Write _,FeedRequest.Read _ -> unknownQuestion();
+        };
+    }
+
+    private static <T> CompletionStage<T> unknownQuestion() {
+        return CompletableFuture
+                .failedFuture(new RequestFailedException(RequestFailure.CONFLICT, "this version does not know the question"));
     }
 
     @Override

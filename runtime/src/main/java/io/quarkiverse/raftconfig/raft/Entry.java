@@ -20,11 +20,10 @@ public record Entry(Position position, Payload payload) {
 
     /** About how many bytes this entry needs in memory or in a message. */
     public int sizeBytes() {
-        if (payload instanceof Payload.Command command) {
-            return OVERHEAD_BYTES + command.bytes().length();
-        } else if (payload instanceof Payload.MembershipChange change) {
-            return OVERHEAD_BYTES + 256 * change.membership().replicas().size();
-        }
-        return OVERHEAD_BYTES;
+        return switch (payload) {
+            case Payload.Command(var bytes) -> OVERHEAD_BYTES + bytes.length();
+            case Payload.MembershipChange(var membership) -> OVERHEAD_BYTES + 256 * membership.replicas().size();
+            case Payload.NoOp _ -> OVERHEAD_BYTES;
+        };
     }
 }

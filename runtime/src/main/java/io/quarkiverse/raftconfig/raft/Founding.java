@@ -153,25 +153,19 @@ public final class Founding {
 
     private void handle(ReplicaId from, FoundingMessage message) {
         boolean isOwnFounding = message.founder().equals(self) && others.contains(from.node());
-        if (message instanceof FoundingMessage.AskAnswer answer) {
-            if (isOwnFounding) {
-                onAskAnswer(from, answer);
+        boolean isFromFounder = message.founder().equals(from) && !from.node().equals(self.node());
+        switch (message) {
+            case FoundingMessage.AskAnswer answer when isOwnFounding -> onAskAnswer(from, answer);
+            case FoundingMessage.ConfirmAnswer answer when isOwnFounding -> onConfirmAnswer(from, answer);
+            case FoundingMessage.Ask ask when isFromFounder -> onAsk(ask);
+            case FoundingMessage.Confirm confirm when isFromFounder -> onConfirm(confirm);
+            case FoundingMessage.Release release when isFromFounder -> onRelease(release);
+            case FoundingMessage.AskAnswer _,FoundingMessage.ConfirmAnswer _ -> {
+                // They answer another founder.
             }
-        } else if (message instanceof FoundingMessage.ConfirmAnswer answer) {
-            if (isOwnFounding) {
-                onConfirmAnswer(from, answer);
+            case FoundingMessage.Ask _,FoundingMessage.Confirm _,FoundingMessage.Release _ -> {
+                // Only the founder itself sends these messages, and never to itself.
             }
-        } else if (!message.founder().equals(from) || from.node().equals(self.node())) {
-            // Only the founder itself sends these messages, and never to itself.
-            return;
-        } else if (message instanceof FoundingMessage.Ask ask) {
-            onAsk(ask);
-        } else if (message instanceof FoundingMessage.Confirm confirm) {
-            onConfirm(confirm);
-        } else if (message instanceof FoundingMessage.Release release) {
-            onRelease(release);
-        } else {
-            throw new AssertionError("unhandled message: " + message);
         }
     }
 

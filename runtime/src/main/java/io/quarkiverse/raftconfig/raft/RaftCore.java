@@ -169,39 +169,29 @@ public final class RaftCore {
         }
     }
 
+    /** §5.1: a later term turns every node into a follower; a message of an earlier term is ignored. */
     private void handle(Message message) {
-        if (message instanceof Message.PreVote request) {
-            onPreVote(request);
-        } else if (message instanceof Message.PreVoteResponse response) {
-            onPreVoteResponse(response);
-        } else if (message instanceof Message.RequestVote request) {
-            onRequestVote(request);
-        } else if (isOfThisTerm(message)) {
-            handleOfThisTerm(message);
-        } else if (message instanceof Message.AppendEntries || message instanceof Message.Heartbeat) {
-            rejectOldTerm(message);
+        boolean hasOwnRulesForTerms = message instanceof Message.PreVote || message instanceof Message.PreVoteResponse
+                || message instanceof Message.RequestVote;
+        if (message.term() > state.term() && !hasOwnRulesForTerms) {
+            adoptTerm(message.term());
         }
-    }
-
-    private void handleOfThisTerm(Message message) {
-        if (message instanceof Message.AppendEntries request) {
-            follow(request.from()).onAppendEntries(request);
-        } else if (message instanceof Message.AppendEntriesResponse response) {
-            role.onAppendEntriesResponse(response);
-        } else if (message instanceof Message.Heartbeat heartbeat) {
-            follow(heartbeat.from()).onHeartbeat(heartbeat);
-        } else if (message instanceof Message.HeartbeatResponse response) {
-            role.onHeartbeatResponse(response);
-        } else if (message instanceof Message.CommitAdvanced advanced) {
-            follow(advanced.from()).onCommitAdvanced(advanced);
-        } else if (message instanceof Message.RequestVoteResponse response) {
-            become(role.onRequestVoteResponse(response));
-        } else if (message instanceof Message.EntryUnreadable unreadable) {
-            role.onEntryUnreadable(unreadable);
-        } else if (message instanceof Message.TimeoutNow request) {
-            become(follow(request.from()).onTimeoutNow(request));
-        } else {
-            throw new AssertionError("unhandled message: " + message);
+        boolean isOfEarlierTerm = message.term() < state.term();
+        switch (message) {
+            case Message.PreVote request -> onPreVote(request);
+            case Message.PreVoteResponse response -> onPreVoteResponse(response);
+            case Message.RequestVote request -> onRequestVote(request);
+            case Message.AppendEntries _,Message.Heartbeat _ when isOfEarlierTerm -> rejectOldTerm(message);
+            case Message _ when isOfEarlierTerm -> {
+            }
+            case Message.AppendEntries request -> follow(request.from()).onAppendEntries(request);
+            case Message.AppendEntriesResponse response -> role.onAppendEntriesResponse(response);
+            case Message.Heartbeat heartbeat -> follow(heartbeat.from()).onHeartbeat(heartbeat);
+            case Message.HeartbeatResponse response -> role.onHeartbeatResponse(response);
+            case Message.CommitAdvanced advanced -> follow(advanced.from()).onCommitAdvanced(advanced);
+            case Message.RequestVoteResponse response -> become(role.onRequestVoteResponse(response));
+            case Message.EntryUnreadable unreadable -> role.onEntryUnreadable(unreadable);
+            case Message.TimeoutNow request -> become(follow(request.from()).onTimeoutNow(request));
         }
     }
 
@@ -278,14 +268,6 @@ public final class RaftCore {
         if (durableIndex != RaftLog.ABSENT) {
             become(role.onDurable(durableIndex));
         }
-    }
-
-    /** §5.1: a later term turns every node into a follower; a message of an earlier term is ignored. */
-    private boolean isOfThisTerm(Message message) {
-        if (message.term() > state.term()) {
-            adoptTerm(message.term());
-        }
-        return message.term() == state.term();
     }
 
     private void adoptTerm(long term) {

@@ -98,13 +98,12 @@ public final class ChangeNotifier {
     }
 
     private boolean concerns(ConfigChanged event, Annotation qualifier) {
-        if (qualifier instanceof OnProperty property) {
-            return concerns(event, property.value(), String::equals);
-        } else if (qualifier instanceof OnPrefix prefix) {
-            return concerns(event, prefix.value(), String::startsWith);
-        }
-        // @Any
-        return true;
+        return switch (qualifier) {
+            case OnProperty property -> concerns(event, property.value(), String::equals);
+            case OnPrefix prefix -> concerns(event, prefix.value(), String::startsWith);
+            // @Any
+            default -> true;
+        };
     }
 
     /**

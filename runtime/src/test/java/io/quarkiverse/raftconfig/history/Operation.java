@@ -31,14 +31,12 @@ public record Operation(String client, String name, Request request, @Nullable S
 
     /** The revision of this property that the operation proves at its moment of effect; 0 if it proves none. */
     long shownRevision() {
-        if (response instanceof Response.Done done) {
-            return done.revision();
-        } else if (response instanceof Response.Found found) {
-            return found.revision();
-        } else if (response instanceof Response.Refused refused) {
-            return refused.currentRevision();
-        }
-        return 0;
+        return switch (response) {
+            case Response.Done done -> done.revision();
+            case Response.Found found -> found.revision();
+            case Response.Refused refused -> refused.currentRevision();
+            case Response.Absent _,Response.NotDone _,Response.Unknown _ -> 0;
+        };
     }
 
     @Override

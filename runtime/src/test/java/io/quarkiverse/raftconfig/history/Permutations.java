@@ -75,12 +75,11 @@ final class Permutations {
     }
 
     private static boolean holds(Request request, long current) {
-        Guard guard = request.guard();
-        if (guard instanceof Guard.Absent) {
-            return current == 0;
-        } else if (guard instanceof Guard.Present) {
-            return current != 0;
-        }
-        return !(guard instanceof Guard.AtRevision at) || at.revision() == current;
+        return switch (request.guard()) {
+            case Guard.None _ -> true;
+            case Guard.Absent _ -> current == 0;
+            case Guard.Present _ -> current != 0;
+            case Guard.AtRevision(long expected) -> expected == current;
+        };
     }
 }

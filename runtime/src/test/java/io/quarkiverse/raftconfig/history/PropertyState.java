@@ -25,15 +25,16 @@ record PropertyState(@Nullable String value, long revision, boolean exact, @Null
     @Nullable
     PropertyState after(Operation operation, Map<Long, String> values) {
         Response response = operation.response();
-        if (response instanceof Response.Found found) {
-            return found.value().equals(value) ? shownAt(found.revision(), values) : null;
-        } else if (response instanceof Response.Absent) {
-            return value == null && holds(operation.request().guard()) ? seen() : null;
-        } else if (response instanceof Response.Refused refused) {
-            PropertyState state = refused.currentRevision() == 0 ? shownAbsent() : shownAt(refused.currentRevision(), values);
-            return state != null && !state.holds(operation.request().guard()) ? state : null;
-        }
-        return afterWrite(operation, values);
+        return switch (response) {
+            case Response.Found found -> found.value().equals(value) ? shownAt(found.revision(), values) : null;
+            case Response.Absent _ -> value == null && holds(operation.request().guard()) ? seen() : null;
+            case Response.Refused refused -> {
+                PropertyState state = refused.currentRevision() == 0 ? shownAbsent()
+                        : shownAt(refused.currentRevision(), values);
+                yield state != null && !state.holds(operation.request().guard()) ? state : null;
+            }
+            case Response.Done _,Response.NotDone _,Response.Unknown _ -> afterWrite(operation, values);
+        };
     }
 
     private @Nullable PropertyState afterWrite(Operation write, Map<Long, String> values) {
@@ -72,14 +73,12 @@ record PropertyState(@Nullable String value, long revision, boolean exact, @Null
     }
 
     private boolean holds(Guard guard) {
-        if (guard instanceof Guard.Absent) {
-            return value == null;
-        } else if (guard instanceof Guard.Present) {
-            return value != null;
-        } else if (guard instanceof Guard.AtRevision at) {
-            return value != null && revision == at.revision();
-        }
-        return true;
+        return switch (guard) {
+            case Guard.Absent _ -> value == null;
+            case Guard.Present _ -> value != null;
+            case Guard.AtRevision at -> value != null && revision == at.revision();
+            case Guard.None _ -> true;
+        };
     }
 
     private @Nullable PropertyState shownAbsent() {

@@ -77,10 +77,12 @@ final class RandomRegister {
         if (request instanceof Request.Get) {
             return value == null ? new Response.Absent() : new Response.Found(value, revision);
         }
-        Guard guard = request.guard();
-        boolean holds = guard instanceof Guard.None || (guard instanceof Guard.Absent && current == 0)
-                || (guard instanceof Guard.Present && current != 0)
-                || (guard instanceof Guard.AtRevision at && at.revision() == current);
+        boolean holds = switch (request.guard()) {
+            case Guard.None _ -> true;
+            case Guard.Absent _ -> current == 0;
+            case Guard.Present _ -> current != 0;
+            case Guard.AtRevision(long expected) -> expected == current;
+        };
         if (!holds) {
             return new Response.Refused(current);
         } else if (request instanceof Request.Delete && value == null) {

@@ -48,12 +48,11 @@ record Sightings(Map<Long, String> values, Map<String, Integer> writers, Map<Str
     /** Equal for unknown writes that are interchangeable. */
     Request kind(Operation unknown) {
         Request request = unknown.request();
-        if (request instanceof Request.Put put && !firstFound.containsKey(put.value())) {
-            return new Request.Put("", put.guard());
-        } else if (request instanceof Request.Delete delete && delete.guard() instanceof Guard.Present) {
+        return switch (request) {
+            case Request.Put put when !firstFound.containsKey(put.value()) -> new Request.Put("", put.guard());
             // Even without a guard, it has an effect only if there is something to remove.
-            return Request.delete();
-        }
-        return request;
+            case Request.Delete delete when delete.guard() instanceof Guard.Present -> Request.delete();
+            default -> request;
+        };
     }
 }

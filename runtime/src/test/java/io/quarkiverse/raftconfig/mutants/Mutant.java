@@ -110,11 +110,12 @@ record Mutant(String file, String number, String bug, List<Judge> judges, List<S
         StringJoiner invariants = new StringJoiner(", ");
         StringJoiner tests = new StringJoiner(", ");
         for (Judge judge : judges) {
-            if (judge instanceof Judge.Simulation simulation) {
-                seeds.add(String.valueOf(simulation.seed()));
-                invariants.add(simulation.says());
-            } else if (judge instanceof Judge.Test test) {
-                tests.add("`" + test.method().substring(test.method().lastIndexOf('.') + 1) + "`");
+            switch (judge) {
+                case Judge.Simulation simulation -> {
+                    seeds.add(String.valueOf(simulation.seed()));
+                    invariants.add(simulation.says());
+                }
+                case Judge.Test test -> tests.add("`" + test.method().substring(test.method().lastIndexOf('.') + 1) + "`");
             }
         }
         return String.join(" | ", "| " + number, bug, seeds.toString(), invariants.toString(), tests + " |");

@@ -50,12 +50,10 @@ final class Trial {
     /** The failure, as reported by the judge; null if it finds none. */
     @Nullable
     String verdict(Judge judge) {
-        if (judge instanceof Judge.Simulation simulation) {
-            return verdictFrom(simulation);
-        } else if (judge instanceof Judge.Test test) {
-            return inTime(() -> runTest(test.method()));
-        }
-        throw new AssertionError("unhandled judge: " + judge);
+        return switch (judge) {
+            case Judge.Simulation simulation -> verdictFrom(simulation);
+            case Judge.Test test -> inTime(() -> runTest(test.method()));
+        };
     }
 
     /** Every change of the code shifts what a seed comes to, so a few more are tried if this one is not it any more. */

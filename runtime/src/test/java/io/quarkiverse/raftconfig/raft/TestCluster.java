@@ -467,15 +467,21 @@ final class TestCluster {
             DiskWrite newest = null;
             for (int i = 0; i < count; i++) {
                 Object next = unsynced.removeFirst();
-                if (next instanceof DiskWrite write) {
-                    newest = write;
-                    makeDurable(write);
-                } else if (next instanceof SnapshotPoint point) {
-                    durableSnapshot = point;
-                    durableCommit = Math.max(durableCommit, point.last().index());
-                } else if (next instanceof Position newBase) {
-                    durableEntries.removeIf(entry -> entry.index() <= newBase.index());
-                    durableBase = newBase;
+                switch (next) {
+                    case DiskWrite write -> {
+                        newest = write;
+                        makeDurable(write);
+                    }
+                    case SnapshotPoint point -> {
+                        durableSnapshot = point;
+                        durableCommit = Math.max(durableCommit, point.last().index());
+                    }
+                    case Position newBase -> {
+                        durableEntries.removeIf(entry -> entry.index() <= newBase.index());
+                        durableBase = newBase;
+                    }
+                    default -> {
+                    }
                 }
             }
             if (!unsynced.isEmpty()) {
@@ -508,38 +514,48 @@ final class TestCluster {
         private void release() {
             while (!held.isEmpty() && held.element().sequence <= durableSequence) {
                 Message message = held.remove().message;
-                if (message instanceof Message.RequestVoteResponse vote && vote.granted()) {
-                    ReplicaId earlier = votes.putIfAbsent(new Ballot(vote.term(), self), vote.to());
-                    require(earlier == null || earlier.equals(vote.to()), "one vote a term", vote);
-                    require(durableHard.term() > vote.term() || vote.to().equals(durableHard.votedFor()),
-                            "a vote is durable before it is told", vote);
-                } else if (message instanceof Message.RequestVote request) {
-                    ReplicaId earlier = votes.putIfAbsent(new Ballot(request.term(), self), self);
-                    require(earlier == null || earlier.equals(self), "one vote a term", request);
-                } else if (message instanceof Message.AppendEntriesResponse response && durableHard.term() == response.term()) {
-                    long last = durableEntries.isEmpty() ? durableBase.index()
-                            : durableEntries.getLast().index();
-                    require(last >= response.matchIndex(), "an entry is durable before it is acknowledged", response);
+                switch (message) {
+                    case Message.RequestVoteResponse vote when vote.granted() -> {
+                        ReplicaId earlier = votes.putIfAbsent(new Ballot(vote.term(), self), vote.to());
+                        require(earlier == null || earlier.equals(vote.to()), "one vote a term", vote);
+                        require(durableHard.term() > vote.term() || vote.to().equals(durableHard.votedFor()),
+                                "a vote is durable before it is told", vote);
+                    }
+                    case Message.RequestVote request -> {
+                        ReplicaId earlier = votes.putIfAbsent(new Ballot(request.term(), self), self);
+                        require(earlier == null || earlier.equals(self), "one vote a term", request);
+                    }
+                    case Message.AppendEntriesResponse response when durableHard.term() == response.term() -> {
+                        long last = durableEntries.isEmpty() ? durableBase.index()
+                                : durableEntries.getLast().index();
+                        require(last >= response.matchIndex(), "an entry is durable before it is acknowledged", response);
+                    }
+                    default -> {
+                    }
                 }
                 transmit(message);
             }
         }
 
         private void checkAnswer(Answer answer) {
-            if (answer instanceof Answer.ReadIndex read) {
-                count("read");
-                require(read.index() >= readFloor.getOrDefault(read.ticket(), Long.MAX_VALUE), "reads are linearizable", read);
-            } else if (answer instanceof Answer.MembershipChanged changed) {
-                count("membership changed");
-                require(core().committedMembershipIndex() == changed.membershipIndex()
-                        && core().membership().equals(targets.get(changed.ticket())), "the membership is what was asked for",
-                        changed);
-            } else if (answer instanceof Answer.MembershipUnknown) {
-                count("membership unknown");
-            } else if (answer instanceof Answer.Transferred) {
-                count("transferred");
-            } else if (answer instanceof Answer.Refused refused) {
-                count("refused " + refused.reason());
+            switch (answer) {
+                case Answer.ReadIndex read -> {
+                    count("read");
+                    require(read.index() >= readFloor.getOrDefault(read.ticket(), Long.MAX_VALUE), "reads are linearizable",
+                            read);
+                }
+                case Answer.MembershipChanged changed -> {
+                    count("membership changed");
+                    require(core().committedMembershipIndex() == changed.membershipIndex()
+                            && core().membership().equals(targets.get(changed.ticket())),
+                            "the membership is what was asked for",
+                            changed);
+                }
+                case Answer.MembershipUnknown _ -> count("membership unknown");
+                case Answer.Transferred _ -> count("transferred");
+                case Answer.Refused refused -> count("refused " + refused.reason());
+                case Answer.Appended _ -> {
+                }
             }
         }
 

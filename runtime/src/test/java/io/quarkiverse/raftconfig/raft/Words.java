@@ -18,36 +18,28 @@ final class Words {
     }
 
     private static String content(Message message) {
-        if (message instanceof Message.PreVote request) {
-            return "for term " + request.term() + ", log ends at " + request.lastLog();
-        } else if (message instanceof Message.PreVoteResponse response) {
-            return (response.granted() ? "yes" : "no") + " for term " + response.requestedTerm() + ", own term "
-                    + response.term();
-        } else if (message instanceof Message.RequestVote request) {
-            return "term " + request.term() + ", log ends at " + request.lastLog()
+        return switch (message) {
+            case Message.PreVote request -> "for term " + request.term() + ", log ends at " + request.lastLog();
+            case Message.PreVoteResponse response ->
+                (response.granted() ? "yes" : "no") + " for term " + response.requestedTerm() + ", own term "
+                        + response.term();
+            case Message.RequestVote request -> "term " + request.term() + ", log ends at " + request.lastLog()
                     + (request.transfer() ? ", the leader wants it" : "");
-        } else if (message instanceof Message.RequestVoteResponse response) {
-            return "term " + response.term() + ", vote " + (response.granted() ? "granted" : "refused");
-        } else if (message instanceof Message.AppendEntries request) {
-            return "term " + request.term() + ", after " + request.prevLog() + ": "
+            case Message.RequestVoteResponse response ->
+                "term " + response.term() + ", vote " + (response.granted() ? "granted" : "refused");
+            case Message.AppendEntries request -> "term " + request.term() + ", after " + request.prevLog() + ": "
                     + (request.entries().isEmpty() ? "nothing" : of(request.entries())) + "; committed "
                     + request.leaderCommit();
-        } else if (message instanceof Message.AppendEntriesResponse response) {
-            return "term " + response.term() + (response.success()
+            case Message.AppendEntriesResponse response -> "term " + response.term() + (response.success()
                     ? ", holds up to " + response.matchIndex()
                     : ", no match at " + response.matchIndex() + ", may agree at " + response.hint());
-        } else if (message instanceof Message.Heartbeat heartbeat) {
-            return "term " + heartbeat.term() + ", round " + heartbeat.round() + "; committed " + heartbeat.leaderCommit();
-        } else if (message instanceof Message.HeartbeatResponse response) {
-            return "term " + response.term() + ", round " + response.round();
-        } else if (message instanceof Message.CommitAdvanced advanced) {
-            return "term " + advanced.term() + "; committed " + advanced.commitIndex();
-        } else if (message instanceof Message.EntryUnreadable unreadable) {
-            return "term " + unreadable.term() + ", entry " + unreadable.index();
-        } else if (message instanceof Message.TimeoutNow request) {
-            return "term " + request.term();
-        }
-        throw new AssertionError("unhandled message: " + message);
+            case Message.Heartbeat heartbeat ->
+                "term " + heartbeat.term() + ", round " + heartbeat.round() + "; committed " + heartbeat.leaderCommit();
+            case Message.HeartbeatResponse response -> "term " + response.term() + ", round " + response.round();
+            case Message.CommitAdvanced advanced -> "term " + advanced.term() + "; committed " + advanced.commitIndex();
+            case Message.EntryUnreadable unreadable -> "term " + unreadable.term() + ", entry " + unreadable.index();
+            case Message.TimeoutNow request -> "term " + request.term();
+        };
     }
 
     static String of(List<Entry> entries) {
@@ -59,14 +51,11 @@ final class Words {
     }
 
     private static String of(Payload payload) {
-        if (payload instanceof Payload.NoOp) {
-            return "no-op";
-        } else if (payload instanceof Payload.Command command) {
-            return new String(command.bytes().toArray(), StandardCharsets.UTF_8);
-        } else if (payload instanceof Payload.MembershipChange change) {
-            return of(change.membership());
-        }
-        throw new AssertionError("unhandled payload: " + payload);
+        return switch (payload) {
+            case Payload.NoOp _ -> "no-op";
+            case Payload.Command command -> new String(command.bytes().toArray(), StandardCharsets.UTF_8);
+            case Payload.MembershipChange change -> of(change.membership());
+        };
     }
 
     private static String of(Membership membership) {
@@ -88,20 +77,17 @@ final class Words {
     }
 
     static String of(Answer answer) {
-        if (answer instanceof Answer.Appended appended) {
-            return "request " + answer.ticket() + " is appended at " + appended.position() + ", not yet committed";
-        } else if (answer instanceof Answer.Refused refused) {
-            return "request " + answer.ticket() + " is refused, " + refused.reason().name().toLowerCase(Locale.ROOT);
-        } else if (answer instanceof Answer.ReadIndex read) {
-            return "request " + answer.ticket() + " may read once " + read.index() + " is applied";
-        } else if (answer instanceof Answer.MembershipChanged changed) {
-            return "request " + answer.ticket() + " is done, the membership is committed at " + changed.membershipIndex();
-        } else if (answer instanceof Answer.Transferred) {
-            return "request " + answer.ticket() + " is done, a later term has begun";
-        } else if (answer instanceof Answer.MembershipUnknown) {
-            return "request " + answer.ticket() + " may have been done or not";
-        }
-        throw new AssertionError("unhandled answer: " + answer);
+        return switch (answer) {
+            case Answer.Appended appended ->
+                "request " + answer.ticket() + " is appended at " + appended.position() + ", not yet committed";
+            case Answer.Refused refused ->
+                "request " + answer.ticket() + " is refused, " + refused.reason().name().toLowerCase(Locale.ROOT);
+            case Answer.ReadIndex read -> "request " + answer.ticket() + " may read once " + read.index() + " is applied";
+            case Answer.MembershipChanged changed ->
+                "request " + answer.ticket() + " is done, the membership is committed at " + changed.membershipIndex();
+            case Answer.Transferred _ -> "request " + answer.ticket() + " is done, a later term has begun";
+            case Answer.MembershipUnknown _ -> "request " + answer.ticket() + " may have been done or not";
+        };
     }
 
     /** As in figures 7 and 8: of each entry the term. */

@@ -25,27 +25,32 @@ final class DurableBeforeTold extends Invariant {
             sentTerms.put(new Sent(request.term(), request.lastIndex()),
                     count == 0 ? request.prevLog().term() : request.entries().get(count - 1).term());
         }
-        if (message instanceof Message.RequestVote request) {
-            requireVote(disk.hardState(), request.term(), request.from(), message);
-            // A node can't lead in a term that is older than the one on its disk.
-            require(disk.hardState().term() > request.term()
-                    || isAtLeast(disk.log(), request.lastLog().index(), request.lastLog().term()),
-                    () -> from + " claims to hold " + request.lastLog() + " when it asks for votes, and its disk ends at "
-                            + disk.log().lastIndex() + "@" + disk.log().lastTerm());
-        } else if (message instanceof Message.RequestVoteResponse response && response.granted()) {
-            requireVote(disk.hardState(), response.term(), response.to(), message);
-        } else if (message instanceof Message.AppendEntriesResponse response && response.success()) {
-            // A later term has removed the entry in the same commit. It was there for a moment, so the acknowledgement is only late.
-            require(disk.hardState().term() > response.term()
-                    || (disk.hardState().term() == response.term() && disk.log().lastIndex() >= response.matchIndex()),
-                    () -> from + " acknowledges entry " + response.matchIndex() + " in term " + response.term()
-                            + ", and its disk ends at " + disk.log().lastIndex() + " in term " + disk.hardState().term());
-            // An equal length proves nothing: a conflicting entry may still be there.
-            Long term = sentTerms.get(new Sent(response.term(), response.matchIndex()));
-            require(term == null || disk.hardState().term() > response.term()
-                    || response.matchIndex() <= disk.log().baseIndex() || disk.log().termAt(response.matchIndex()) == term,
-                    () -> from + " acknowledges entry " + response.matchIndex() + " of term " + term
-                            + ", and its disk holds another there");
+        switch (message) {
+            case Message.RequestVote request -> {
+                requireVote(disk.hardState(), request.term(), request.from(), message);
+                // A node can't lead in a term that is older than the one on its disk.
+                require(disk.hardState().term() > request.term()
+                        || isAtLeast(disk.log(), request.lastLog().index(), request.lastLog().term()),
+                        () -> from + " claims to hold " + request.lastLog() + " when it asks for votes, and its disk ends at "
+                                + disk.log().lastIndex() + "@" + disk.log().lastTerm());
+            }
+            case Message.RequestVoteResponse response when response.granted() ->
+                requireVote(disk.hardState(), response.term(), response.to(), message);
+            case Message.AppendEntriesResponse response when response.success() -> {
+                // A later term has removed the entry in the same commit. It was there for a moment, so the acknowledgement is only late.
+                require(disk.hardState().term() > response.term()
+                        || (disk.hardState().term() == response.term() && disk.log().lastIndex() >= response.matchIndex()),
+                        () -> from + " acknowledges entry " + response.matchIndex() + " in term " + response.term()
+                                + ", and its disk ends at " + disk.log().lastIndex() + " in term " + disk.hardState().term());
+                // An equal length proves nothing: a conflicting entry may still be there.
+                Long term = sentTerms.get(new Sent(response.term(), response.matchIndex()));
+                require(term == null || disk.hardState().term() > response.term()
+                        || response.matchIndex() <= disk.log().baseIndex() || disk.log().termAt(response.matchIndex()) == term,
+                        () -> from + " acknowledges entry " + response.matchIndex() + " of term " + term
+                                + ", and its disk holds another there");
+            }
+            default -> {
+            }
         }
     }
 

@@ -108,11 +108,10 @@ final class DurableLog {
 
     static long hash(long before, Entry entry) {
         long hash = Hashes.mix(before, entry.index(), entry.term());
-        if (entry.payload() instanceof Payload.Command command) {
-            return Hashes.mix(hash, 1, Hashes.of(command.bytes()));
-        } else if (entry.payload() instanceof Payload.MembershipChange change) {
-            return Hashes.mix(hash, 2, change.membership().hashCode());
-        }
-        return Hashes.mix(hash, 3, 0);
+        return switch (entry.payload()) {
+            case Payload.Command command -> Hashes.mix(hash, 1, Hashes.of(command.bytes()));
+            case Payload.MembershipChange change -> Hashes.mix(hash, 2, change.membership().hashCode());
+            case Payload.NoOp _ -> Hashes.mix(hash, 3, 0);
+        };
     }
 }

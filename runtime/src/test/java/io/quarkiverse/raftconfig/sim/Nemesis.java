@@ -193,7 +193,6 @@ final class Nemesis {
             }
             case TRANSFER -> simulation.operator().transfer(random);
             case TAKE_SNAPSHOT -> simulation.operator().takeSnapshot(node);
-            default -> throw new AssertionError("unhandled fault: " + fault);
         }
     }
 

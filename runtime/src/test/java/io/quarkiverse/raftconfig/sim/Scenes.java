@@ -58,16 +58,12 @@ final class Scenes extends Invariant {
     }
 
     void answered(Response response) {
-        if (response instanceof Response.Unknown) {
-            count(Scene.OUTCOME_UNKNOWN);
-        } else if (response instanceof Response.NotDone) {
-            count(Scene.NOT_DONE);
-        } else if (response instanceof Response.Refused) {
-            count(Scene.EXPECTATION_NOT_MET);
-        } else if (response instanceof Response.Done) {
-            count(Scene.WRITE_DONE);
-        } else {
-            count(Scene.READ_DONE);
+        switch (response) {
+            case Response.Unknown _ -> count(Scene.OUTCOME_UNKNOWN);
+            case Response.NotDone _ -> count(Scene.NOT_DONE);
+            case Response.Refused _ -> count(Scene.EXPECTATION_NOT_MET);
+            case Response.Done _ -> count(Scene.WRITE_DONE);
+            case Response.Found _,Response.Absent _ -> count(Scene.READ_DONE);
         }
     }
 

@@ -265,22 +265,20 @@ final class SimClient {
             if (!ends()) {
                 return;
             }
-            Response each = new Response.NotDone();
-            if (outcome instanceof Outcome.Applied applied) {
-                applied(applied);
-                return;
-            } else if (outcome instanceof Outcome.Mismatch mismatch) {
-                mismatched(mismatch);
-                return;
-            } else if (outcome instanceof Outcome.KeyReused) {
-                throw new Violation("KnownOutcome", name + " is told that it has used the key " + key + " for something else");
-            } else if (outcome == null && !isKnown(failure)) {
-                each = new Response.Unknown();
+            switch (outcome) {
+                case Outcome.Applied applied -> applied(applied);
+                case Outcome.Mismatch mismatch -> mismatched(mismatch);
+                case Outcome.KeyReused _ ->
+                    throw new Violation("KnownOutcome",
+                            name + " is told that it has used the key " + key + " for something else");
+                case null, default -> {
+                    Response each = outcome == null && !isKnown(failure) ? new Response.Unknown() : new Response.NotDone();
+                    for (History.Call call : calls.values()) {
+                        returned(call, each);
+                    }
+                    goOn(false);
+                }
             }
-            for (History.Call call : calls.values()) {
-                returned(call, each);
-            }
-            goOn(false);
         }
 
         private void applied(Outcome.Applied applied) {
@@ -372,13 +370,11 @@ final class SimClient {
     }
 
     private static Expectation expectation(Guard guard) {
-        if (guard instanceof Guard.Absent) {
-            return Expectation.absent();
-        } else if (guard instanceof Guard.Present) {
-            return Expectation.present();
-        } else if (guard instanceof Guard.AtRevision at) {
-            return Expectation.revision(at.revision());
-        }
-        return Expectation.none();
+        return switch (guard) {
+            case Guard.Absent _ -> Expectation.absent();
+            case Guard.Present _ -> Expectation.present();
+            case Guard.AtRevision at -> Expectation.revision(at.revision());
+            case Guard.None _ -> Expectation.none();
+        };
     }
 }

@@ -118,12 +118,12 @@ final class SimReverter {
 
     /** The same, whether it was done now or before. */
     private static Outcome unrepeated(Outcome outcome) {
-        if (outcome instanceof Outcome.Applied applied) {
-            return new Outcome.Applied(applied.revision(), applied.succeeded(), applied.results(), false);
-        } else if (outcome instanceof Outcome.RolledBack done) {
-            return new Outcome.RolledBack(done.revision(), done.changed(), false);
-        }
-        return outcome;
+        return switch (outcome) {
+            case Outcome.Applied applied ->
+                new Outcome.Applied(applied.revision(), applied.succeeded(), applied.results(), false);
+            case Outcome.RolledBack done -> new Outcome.RolledBack(done.revision(), done.changed(), false);
+            default -> outcome;
+        };
     }
 
     private StampedCommand drawn() {

@@ -12,27 +12,21 @@ final class Words {
 
     static String of(Message message) {
         String kind = message.getClass().getSimpleName() + " term " + message.term();
-        if (message instanceof Message.AppendEntries append) {
-            return kind + " after " + append.prevLog() + ", " + append.entries().size() + " entries, commit "
-                    + append.leaderCommit();
-        } else if (message instanceof Message.AppendEntriesResponse response) {
-            return kind + (response.success() ? " holds " : " no match at ") + response.matchIndex();
-        } else if (message instanceof Message.RequestVote request) {
-            return kind + " log ends at " + request.lastLog();
-        } else if (message instanceof Message.RequestVoteResponse response) {
-            return kind + (response.granted() ? " yes" : " no");
-        } else if (message instanceof Message.PreVote request) {
-            return kind + " log ends at " + request.lastLog();
-        } else if (message instanceof Message.PreVoteResponse response) {
-            return kind + (response.granted() ? " yes" : " no");
-        } else if (message instanceof Message.Heartbeat heartbeat) {
-            return kind + " round " + heartbeat.round() + ", commit " + heartbeat.leaderCommit();
-        } else if (message instanceof Message.HeartbeatResponse response) {
-            return kind + " round " + response.round();
-        } else if (message instanceof Message.CommitAdvanced advanced) {
-            return kind + " commit " + advanced.commitIndex();
-        }
-        return kind;
+        return switch (message) {
+            case Message.AppendEntries append ->
+                kind + " after " + append.prevLog() + ", " + append.entries().size() + " entries, commit "
+                        + append.leaderCommit();
+            case Message.AppendEntriesResponse response ->
+                kind + (response.success() ? " holds " : " no match at ") + response.matchIndex();
+            case Message.RequestVote request -> kind + " log ends at " + request.lastLog();
+            case Message.RequestVoteResponse response -> kind + (response.granted() ? " yes" : " no");
+            case Message.PreVote request -> kind + " log ends at " + request.lastLog();
+            case Message.PreVoteResponse response -> kind + (response.granted() ? " yes" : " no");
+            case Message.Heartbeat heartbeat -> kind + " round " + heartbeat.round() + ", commit " + heartbeat.leaderCommit();
+            case Message.HeartbeatResponse response -> kind + " round " + response.round();
+            case Message.CommitAdvanced advanced -> kind + " commit " + advanced.commitIndex();
+            case Message.EntryUnreadable _,Message.TimeoutNow _ -> kind;
+        };
     }
 
     static String of(StoreWrite write) {

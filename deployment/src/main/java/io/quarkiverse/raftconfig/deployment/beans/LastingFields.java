@@ -79,16 +79,16 @@ final class LastingFields {
     }
 
     Optional<Store> storeBy(MethodFlow method, AbstractInsnNode instruction) {
-        if (instruction instanceof FieldInsnNode field) {
-            return Optional.of(new Store(method, field, field))
+        return switch (instruction) {
+            case FieldInsnNode field -> Optional.of(new Store(method, field, field))
                     .filter(it -> (field.getOpcode() == Opcodes.PUTFIELD || field.getOpcode() == Opcodes.PUTSTATIC)
                             && has(field) && !it.isOfCounter());
-        } else if (instruction instanceof MethodInsnNode call && call.getOpcode() != Opcodes.INVOKESTATIC
-                && Type.getArgumentCount(call.desc) > 0 && (KnownSafeTypes.STORES.has(call.owner + "." + call.name)
-                        || KnownSafeTypes.STORES_ONCE.has(call.owner + "." + call.name))) {
-            return method.originsOf(call, 0).stream().filter(FieldInsnNode.class::isInstance).map(FieldInsnNode.class::cast)
-                    .filter(this::has).findFirst().map(it -> new Store(method, call, it));
-        }
-        return Optional.empty();
+            case MethodInsnNode call when call.getOpcode() != Opcodes.INVOKESTATIC
+                    && Type.getArgumentCount(call.desc) > 0 && (KnownSafeTypes.STORES.has(call.owner + "." + call.name)
+                            || KnownSafeTypes.STORES_ONCE.has(call.owner + "." + call.name)) ->
+                method.originsOf(call, 0).stream().filter(FieldInsnNode.class::isInstance).map(FieldInsnNode.class::cast)
+                        .filter(this::has).findFirst().map(it -> new Store(method, call, it));
+            default -> Optional.empty();
+        };
     }
 }

@@ -68,24 +68,26 @@ final class LiveReadFinder {
     /** What {@code instruction} itself reads. The path of each result is a full name. */
     @SuppressWarnings("ReferenceEquality")
     Stream<Read> readBy(MethodFlow method, AbstractInsnNode instruction) {
-        if (instruction instanceof MethodInsnNode call) {
-            return mappings.prefixOf(call.owner).filter(it -> isOfMapping(call) && !isOfLiveValue(method, call)).stream()
-                    .flatMap(prefix -> mappings.of(call.owner, method, call).stream()
-                            .map(it -> new Read(MappingNaming.joined(prefix, it.path()), it.isNumber())));
-        } else if (instruction instanceof InvokeDynamicInsnNode reference) {
-            return ApplicationCode.handlesOf(reference).flatMap(it -> mappings.prefixOf(it.getOwner()).stream()
-                    .map(prefix -> MappingNaming.prefixesByMethod(MappingReadFinder.load(it.getOwner()), prefix)
-                            .getOrDefault(it.getName(), prefix)))
+        return switch (instruction) {
+            case MethodInsnNode call ->
+                mappings.prefixOf(call.owner).filter(it -> isOfMapping(call) && !isOfLiveValue(method, call)).stream()
+                        .flatMap(prefix -> mappings.of(call.owner, method, call).stream()
+                                .map(it -> new Read(MappingNaming.joined(prefix, it.path()), it.isNumber())));
+            case InvokeDynamicInsnNode reference -> ApplicationCode
+                    .handlesOf(reference).flatMap(it -> mappings.prefixOf(it.getOwner()).stream()
+                            .map(prefix -> MappingNaming.prefixesByMethod(MappingReadFinder.load(it.getOwner()), prefix)
+                                    .getOrDefault(it.getName(), prefix)))
                     .map(it -> new Read(it, false));
-        } else if (instruction instanceof FieldInsnNode field && readsLiveBean(field)) {
-            return code.withSupertypes(field.owner).stream().flatMap(it -> Stream.ofNullable(code.type(it)))
-                    .flatMap(it -> Stream.ofNullable(it.field(field.name))).flatMap(it -> injected(it, it.type()));
-        }
-        // Only a parameter is not a part of the code. The field of a live bean was computed from it.
-        return instruction.getOpcode() != Opcodes.NOP || !isReplaced(method.owner) ? Stream.empty()
-                : Stream.ofNullable(code.type(method.owner)).flatMap(it -> it.methods().stream())
-                        .filter(it -> code.method(it).orElse(null) == method).flatMap(it -> it.parameters().stream())
-                        .filter(it -> method.parameter(it.position()) == instruction).flatMap(it -> injected(it, it.type()));
+            case FieldInsnNode field when readsLiveBean(field) ->
+                code.withSupertypes(field.owner).stream().flatMap(it -> Stream.ofNullable(code.type(it)))
+                        .flatMap(it -> Stream.ofNullable(it.field(field.name))).flatMap(it -> injected(it, it.type()));
+            // Only a parameter is not a part of the code. The field of a live bean was computed from it.
+            default -> instruction.getOpcode() != Opcodes.NOP || !isReplaced(method.owner) ? Stream.empty()
+                    : Stream.ofNullable(code.type(method.owner)).flatMap(it -> it.methods().stream())
+                            .filter(it -> code.method(it).orElse(null) == method).flatMap(it -> it.parameters().stream())
+                            .filter(it -> method.parameter(it.position()) == instruction)
+                            .flatMap(it -> injected(it, it.type()));
+        };
     }
 
     private static Stream<Read> injected(AnnotationTarget place, org.jboss.jandex.Type type) {

@@ -58,16 +58,19 @@ final class LogAnalyzer {
     private boolean isHarmless(MethodFlow method, AbstractInsnNode instruction) {
         if (buildsText(instruction)) {
             return method.originsOf(instruction, 0).stream().allMatch(it -> it.getOpcode() == Opcodes.NEW || buildsText(it));
-        } else if (instruction instanceof MethodInsnNode call) {
-            if (call.owner.equals("java/util/Formatter") || createsBean(method, call)) {
-                return false;
-            }
-            return isHarmless(call.owner, call.name, call.desc) || (ValueOrigins.isCollection(call.owner)
+        }
+        return switch (instruction) {
+            case MethodInsnNode call when call.owner.equals("java/util/Formatter") || createsBean(method, call) -> false;
+            case MethodInsnNode call -> isHarmless(call.owner, call.name, call.desc) || (ValueOrigins.isCollection(call.owner)
                     && call.name.matches("ifPresent|forEach") && method.originsOf(call, 1).stream()
                             .allMatch(it -> it instanceof InvokeDynamicInsnNode && isHarmless(method, it)));
-        } else if (instruction instanceof InvokeDynamicInsnNode lambda) {
-            return ApplicationCode.handlesOf(lambda).allMatch(it -> isHarmless(it.getOwner(), it.getName(), it.getDesc()));
-        }
+            case InvokeDynamicInsnNode lambda ->
+                ApplicationCode.handlesOf(lambda).allMatch(it -> isHarmless(it.getOwner(), it.getName(), it.getDesc()));
+            default -> hasHarmlessOpcode(method, instruction);
+        };
+    }
+
+    private static boolean hasHarmlessOpcode(MethodFlow method, AbstractInsnNode instruction) {
         return switch (instruction.getOpcode()) {
             // The arguments of a format.
             case Opcodes.AASTORE ->

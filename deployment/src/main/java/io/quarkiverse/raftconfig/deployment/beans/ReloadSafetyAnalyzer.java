@@ -163,15 +163,16 @@ final class ReloadSafetyAnalyzer {
 
     private boolean changesContent(Step step) {
         int opcode = step.instruction().getOpcode();
-        if (step.instruction() instanceof MethodInsnNode call) {
-            return changesContent(call.owner, call.name, call.desc, step.operands(call));
-        } else if (step.instruction() instanceof InvokeDynamicInsnNode lambda) {
-            List<BasicValue> captured = step.operands(Type.getArgumentTypes(lambda.desc).length);
-            return ApplicationCode.handlesOf(lambda)
-                    .anyMatch(it -> changesContent(it.getOwner(), it.getName(), it.getDesc(), captured));
-        }
-        return (opcode == Opcodes.PUTFIELD && FIELD.equals(step.operand(1)))
-                || (opcode >= Opcodes.IASTORE && opcode <= Opcodes.SASTORE && FIELD.equals(step.operand(2)));
+        return switch (step.instruction()) {
+            case MethodInsnNode call -> changesContent(call.owner, call.name, call.desc, step.operands(call));
+            case InvokeDynamicInsnNode lambda -> {
+                List<BasicValue> captured = step.operands(Type.getArgumentTypes(lambda.desc).length);
+                yield ApplicationCode.handlesOf(lambda)
+                        .anyMatch(it -> changesContent(it.getOwner(), it.getName(), it.getDesc(), captured));
+            }
+            default -> (opcode == Opcodes.PUTFIELD && FIELD.equals(step.operand(1)))
+                    || (opcode >= Opcodes.IASTORE && opcode <= Opcodes.SASTORE && FIELD.equals(step.operand(2)));
+        };
     }
 
     /** Follows the value of a field into a method that gets it as an argument. */
@@ -255,20 +256,19 @@ final class ReloadSafetyAnalyzer {
             return null;
         }
         for (Step step : steps(method)) {
-            Optional<String> unknown = Optional.empty();
-            if (step.instruction() instanceof FieldInsnNode field && (field.getOpcode() == Opcodes.PUTSTATIC
-                    || (field.getOpcode() == Opcodes.PUTFIELD && !method.isCreation()))) {
-                unknown = Optional.of("assigns the field " + field.name);
-            } else if (step.instruction() instanceof MethodInsnNode call) {
-                unknown = unknownCall(call.owner, call.name, call.desc,
+            Optional<String> unknown = switch (step.instruction()) {
+                case FieldInsnNode field when field.getOpcode() == Opcodes.PUTSTATIC
+                        || (field.getOpcode() == Opcodes.PUTFIELD && !method.isCreation()) ->
+                    Optional.of("assigns the field " + field.name);
+                case MethodInsnNode call -> unknownCall(call.owner, call.name, call.desc,
                         call.getOpcode() == Opcodes.INVOKESTATIC || step.operands(call).indexOf(SELF) == 0, ofBean);
-            } else if (step.instruction() instanceof InvokeDynamicInsnNode lambda) {
-                unknown = ApplicationCode.handlesOf(lambda)
+                case InvokeDynamicInsnNode lambda -> ApplicationCode.handlesOf(lambda)
                         .flatMap(it -> unknownCall(it.getOwner(), it.getName(), it.getDesc(),
                                 it.getTag() == Opcodes.H_INVOKESTATIC || it.getOwner().equals(method.owner.name), ofBean)
                                 .stream())
                         .findFirst();
-            }
+                default -> Optional.empty();
+            };
             if (unknown.isPresent()) {
                 return method.describe() + " " + unknown.get() + ", which a new instance would repeat";
             }

@@ -87,13 +87,12 @@ record UnusedSetterFinder(ApplicationCode code) {
 
     /** For a class literal, that class. */
     private static Type resultOf(AbstractInsnNode instruction) {
-        if (instruction instanceof FieldInsnNode field) {
-            return Type.getType(field.desc);
-        } else if (instruction instanceof MethodInsnNode call) {
-            return Type.getReturnType(call.desc);
-        } else if (instruction instanceof TypeInsnNode cast && cast.getOpcode() == Opcodes.CHECKCAST) {
-            return Type.getObjectType(cast.desc);
-        }
-        return instruction instanceof LdcInsnNode constant && constant.cst instanceof Type literal ? literal : Type.VOID_TYPE;
+        return switch (instruction) {
+            case FieldInsnNode field -> Type.getType(field.desc);
+            case MethodInsnNode call -> Type.getReturnType(call.desc);
+            case TypeInsnNode cast when cast.getOpcode() == Opcodes.CHECKCAST -> Type.getObjectType(cast.desc);
+            case LdcInsnNode constant when constant.cst instanceof Type literal -> literal;
+            default -> Type.VOID_TYPE;
+        };
     }
 }

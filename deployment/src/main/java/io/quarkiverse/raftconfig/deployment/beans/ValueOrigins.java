@@ -107,11 +107,17 @@ final class ValueOrigins extends BasicInterpreter {
         BasicValue result = super.naryOperation(instruction, values);
         if (result == null || !result.isReference()) {
             return result;
-        } else if (instruction instanceof InvokeDynamicInsnNode call) {
-            return call.bsm.getOwner().endsWith("/LambdaMetafactory") && values.contains(SELF) ? SELF : result;
-        } else if (!(instruction instanceof MethodInsnNode call)) {
-            return result;
-        } else if (call.owner.equals("java/util/Objects") && call.name.startsWith("requireNonNull")) {
+        }
+        return switch (instruction) {
+            case InvokeDynamicInsnNode call ->
+                call.bsm.getOwner().endsWith("/LambdaMetafactory") && values.contains(SELF) ? SELF : result;
+            case MethodInsnNode call -> resultOf(call, values, result);
+            default -> result;
+        };
+    }
+
+    private BasicValue resultOf(MethodInsnNode call, List<? extends BasicValue> values, BasicValue result) {
+        if (call.owner.equals("java/util/Objects") && call.name.startsWith("requireNonNull")) {
             return values.getFirst();
         } else if (KnownSafeTypes.WRAPS.has(call.owner) && values.contains(SELF)) {
             return SELF;

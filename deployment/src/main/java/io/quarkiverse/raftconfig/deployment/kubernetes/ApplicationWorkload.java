@@ -68,16 +68,13 @@ record ApplicationWorkload(String name, String target, boolean hasHealth, SmallR
     }
 
     private static Optional<PodTemplateSpec> pod(HasMetadata resource) {
-        if (resource instanceof Deployment deployment) {
-            return Optional.of(deployment.getSpec().getTemplate());
-        } else if (resource instanceof StatefulSet set) {
-            return Optional.of(set.getSpec().getTemplate());
-        } else if (resource instanceof Job job) {
-            return Optional.of(job.getSpec().getTemplate());
-        } else if (resource instanceof CronJob job) {
-            return Optional.of(job.getSpec().getJobTemplate().getSpec().getTemplate());
-        }
-        return Optional.empty();
+        return switch (resource) {
+            case Deployment deployment -> Optional.of(deployment.getSpec().getTemplate());
+            case StatefulSet set -> Optional.of(set.getSpec().getTemplate());
+            case Job job -> Optional.of(job.getSpec().getTemplate());
+            case CronJob job -> Optional.of(job.getSpec().getJobTemplate().getSpec().getTemplate());
+            default -> Optional.empty();
+        };
     }
 
     /** Fails the build. */

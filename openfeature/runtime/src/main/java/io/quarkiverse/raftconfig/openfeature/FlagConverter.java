@@ -114,18 +114,13 @@ public final class FlagConverter implements Converter<Flag> {
         var metadata = ImmutableMetadata.builder();
         json.asMap().forEach((name, member) -> {
             Object value = FlagJson.plain(member);
-            if (value instanceof String text) {
-                metadata.addString(name, text);
-            } else if (value instanceof Boolean truth) {
-                metadata.addBoolean(name, truth);
-            } else if (value instanceof Integer number) {
-                metadata.addInteger(name, number);
-            } else if (value instanceof Long number) {
-                metadata.addLong(name, number);
-            } else if (value instanceof Double number) {
-                metadata.addDouble(name, number);
-            } else {
-                throw invalid("metadata can only have strings, numbers and booleans");
+            switch (value) {
+                case String text -> metadata.addString(name, text);
+                case Boolean truth -> metadata.addBoolean(name, truth);
+                case Integer number -> metadata.addInteger(name, number);
+                case Long number -> metadata.addLong(name, number);
+                case Double number -> metadata.addDouble(name, number);
+                case null, default -> throw invalid("metadata can only have strings, numbers and booleans");
             }
         });
         return metadata.build();

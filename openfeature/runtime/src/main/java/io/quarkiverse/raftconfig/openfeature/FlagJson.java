@@ -14,6 +14,7 @@ import java.util.regex.Pattern;
 
 import org.jspecify.annotations.Nullable;
 
+import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
@@ -94,17 +95,17 @@ final class FlagJson {
 
     /** A map, list, string or boolean; for a number, the first of Integer, Long and Double that can hold it as written. */
     static @Nullable Object plain(@Nullable JsonElement json) {
-        if (json == null || json.isJsonNull()) {
-            return null;
-        } else if (json instanceof JsonObject object) {
-            Map<String, @Nullable Object> members = new HashMap<>();
-            object.asMap().forEach((name, member) -> members.put(name, plain(member)));
-            return members;
-        } else if (json instanceof JsonPrimitive value) {
-            return value.isNumber() ? number(value.getAsString())
+        return switch (json) {
+            case JsonObject object -> {
+                Map<String, @Nullable Object> members = new HashMap<>();
+                object.asMap().forEach((name, member) -> members.put(name, plain(member)));
+                yield members;
+            }
+            case JsonArray array -> array.asList().stream().map(FlagJson::plain).toList();
+            case JsonPrimitive value -> value.isNumber() ? number(value.getAsString())
                     : value.isString() ? value.getAsString() : value.getAsBoolean();
-        }
-        return json.getAsJsonArray().asList().stream().map(FlagJson::plain).toList();
+            case null, default -> null;
+        };
     }
 
     private static Number number(String text) {

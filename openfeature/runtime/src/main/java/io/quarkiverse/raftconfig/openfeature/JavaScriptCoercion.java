@@ -31,12 +31,14 @@ final class JavaScriptCoercion {
 
     /** (ToBoolean), but in JsonLogic an empty list is false too. */
     static boolean isTruthy(@Nullable Object value) {
-        if (value instanceof Boolean truth) {
-            return truth;
-        } else if (value instanceof Number number) {
-            return number.doubleValue() != 0 && !Double.isNaN(number.doubleValue());
-        }
-        return value != null && !value.equals("") && !(value instanceof List<?> list && list.isEmpty());
+        return switch (value) {
+            case Boolean truth -> truth;
+            case Number number -> number.doubleValue() != 0 && !Double.isNaN(number.doubleValue());
+            case String text -> !text.isEmpty();
+            case List<?> list -> !list.isEmpty();
+            case null -> false;
+            default -> true;
+        };
     }
 
     /** (ToNumber). */

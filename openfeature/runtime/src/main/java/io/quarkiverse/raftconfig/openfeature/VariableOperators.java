@@ -22,15 +22,16 @@ final class VariableOperators {
         }
         Object value = data;
         for (String name : JavaScriptCoercion.text(path).split("\\.", -1)) {
-            if (value instanceof Map<?, ?> map && map.containsKey(name)) {
-                value = map.get(name);
-            } else if (value instanceof List<?> list && (name.equals("length") || isIndex(name, list.size()))) {
-                value = name.equals("length") ? (Object) (double) list.size() : list.get(Integer.parseInt(name));
-            } else if (value instanceof String text && (name.equals("length") || isIndex(name, text.length()))) {
-                value = name.equals("length") ? (Object) (double) text.length()
-                        : String.valueOf(text.charAt(Integer.parseInt(name)));
-            } else {
-                return fallback;
+            switch (value) {
+                case Map<?, ?> map when map.containsKey(name) -> value = map.get(name);
+                case List<?> list when name.equals("length") || isIndex(name, list.size()) ->
+                    value = name.equals("length") ? (Object) (double) list.size() : list.get(Integer.parseInt(name));
+                case String text when name.equals("length") || isIndex(name, text.length()) ->
+                    value = name.equals("length") ? (Object) (double) text.length()
+                            : String.valueOf(text.charAt(Integer.parseInt(name)));
+                case null, default -> {
+                    return fallback;
+                }
             }
         }
         return value;

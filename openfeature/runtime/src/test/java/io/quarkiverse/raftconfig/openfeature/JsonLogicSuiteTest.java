@@ -92,17 +92,15 @@ class JsonLogicSuiteTest {
     }
 
     private static boolean isSame(@Nullable Object answer, @Nullable Object expected) {
-        if (answer instanceof Double number) {
-            return expected instanceof Map<?, ?> map && map.get("double") instanceof String text
+        return switch (answer) {
+            case Double number -> expected instanceof Map<?, ?> map && map.get("double") instanceof String text
                     && number.equals(Double.valueOf(text));
-        } else if (answer instanceof List<?> list && expected instanceof List<?> other) {
-            return list.size() == other.size()
+            case List<?> list when expected instanceof List<?> other -> list.size() == other.size()
                     && IntStream.range(0, list.size()).allMatch(i -> isSame(list.get(i), other.get(i)));
-        } else if (answer instanceof Map<?, ?> map && expected instanceof Map<?, ?> other) {
-            return map.keySet().equals(other.keySet())
+            case Map<?, ?> map when expected instanceof Map<?, ?> other -> map.keySet().equals(other.keySet())
                     && map.keySet().stream().allMatch(it -> isSame(map.get(it), other.get(it)));
-        }
-        return Objects.equals(answer, expected);
+            case null, default -> Objects.equals(answer, expected);
+        };
     }
 
     /** With a number of arguments that a write accepts. */

@@ -54,14 +54,16 @@ record PeerEventDispatcher(SharedNodeServices services, LoopInbox inbox, Foundin
             return PeerResponse.failed(RequestFailure.NO_LEADER, "the receiving node has stopped participating");
         } else if (suspended != null && needsState) {
             return PeerResponse.failed(RequestFailure.NO_LEADER, suspended.reason());
-        } else if (request instanceof PeerRequest.InstallSnapshot chunk) {
-            return services.affiliation().listensTo(from) ? snapshots.receive(from, chunk)
-                    : PeerResponse.failed(RequestFailure.NO_LEADER, "the receiving node belongs to another cluster");
-        } else if (request instanceof PeerRequest.CompareState question) {
-            return snapshots.answer(question);
         }
-        inbox.turn();
-        return requests.answer(from, request);
+        return switch (request) {
+            case PeerRequest.InstallSnapshot chunk -> services.affiliation().listensTo(from) ? snapshots.receive(from, chunk)
+                    : PeerResponse.failed(RequestFailure.NO_LEADER, "the receiving node belongs to another cluster");
+            case PeerRequest.CompareState question -> snapshots.answer(question);
+            default -> {
+                inbox.turn();
+                yield requests.answer(from, request);
+            }
+        };
     }
 
     @Override

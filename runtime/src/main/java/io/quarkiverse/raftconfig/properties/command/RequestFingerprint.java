@@ -36,13 +36,11 @@ public final class RequestFingerprint {
     /** @param command with an idempotency key, so not one in a session */
     public static String of(StampedCommand command) {
         return sha256(StateWriter.toBytes(out -> {
-            if (command instanceof Transaction transaction) {
-                write(out, transaction);
-            } else if (command instanceof Rollback rollback) {
-                out.u8(ROLLBACK).nullable(rollback.comment()).number(rollback.expectedRevision() + 1)
+            switch (command) {
+                case Transaction transaction -> write(out, transaction);
+                case Rollback rollback -> out.u8(ROLLBACK).nullable(rollback.comment()).number(rollback.expectedRevision() + 1)
                         .number(rollback.toRevision()).string(rollback.prefix());
-            } else {
-                throw new AssertionError("unhandled command: " + command);
+                case SessionCommand _ -> throw new AssertionError("a write in a session has no idempotency key");
             }
         }));
     }

@@ -60,23 +60,27 @@ public sealed interface StoredOutcome {
 
     /** Part of the format. */
     static StoredOutcome of(StampedCommand command, boolean succeeded, Outcome outcome) {
-        if (outcome instanceof Outcome.Applied applied) {
-            boolean tooMany = applied.results().size() > TRACES_MAX;
-            return new Done(succeeded, applied.revision(),
-                    tooMany ? List.of() : applied.results().stream().map(Trace::of).toList());
-        } else if (outcome instanceof Outcome.Mismatch mismatch) {
-            List<Change> changes = changes(command, succeeded);
-            int mismatched = 0;
-            while (mismatched < changes.size() && !changes.get(mismatched).name().equals(mismatch.name())) {
-                mismatched++;
+        return switch (outcome) {
+            case Outcome.Applied applied -> {
+                boolean tooMany = applied.results().size() > TRACES_MAX;
+                yield new Done(succeeded, applied.revision(),
+                        tooMany ? List.of() : applied.results().stream().map(Trace::of).toList());
             }
-            return new Mismatched(succeeded, mismatched, mismatch.currentRevision());
-        } else if (outcome instanceof Outcome.RolledBack done) {
-            return new RolledBack(done.revision(), done.changed());
-        } else if (outcome instanceof Outcome.Compacted compacted) {
-            return new Compacted(compacted.oldestRevision());
-        }
-        throw new AssertionError("not an outcome to remember: " + outcome);
+            case Outcome.Mismatch mismatch -> {
+                List<Change> changes = changes(command, succeeded);
+                int mismatched = 0;
+                while (mismatched < changes.size() && !changes.get(mismatched).name().equals(mismatch.name())) {
+                    mismatched++;
+                }
+                yield new Mismatched(succeeded, mismatched, mismatch.currentRevision());
+            }
+            case Outcome.RolledBack done -> new RolledBack(done.revision(), done.changed());
+            case Outcome.Compacted compacted -> new Compacted(compacted.oldestRevision());
+            case Outcome.KeyReused _,Outcome.KeysExhausted _,Outcome.Forgotten _ ->
+                throw new AssertionError("not an outcome to remember: " + outcome);
+            case Outcome.PartTaken _,Outcome.Restored _,Outcome.NotRestored _ ->
+                throw new AssertionError("not the outcome of a write: " + outcome);
+        };
     }
 
     /**
@@ -84,13 +88,12 @@ public sealed interface StoredOutcome {
      * this is the only check that it is one.
      */
     default boolean fits(StampedCommand command) {
-        if (this instanceof Done done) {
-            return command instanceof Transaction transaction
+        return switch (this) {
+            case Done done -> command instanceof Transaction transaction
                     && (done.traces.isEmpty() || transaction.changes(done.succeeded).size() == done.traces.size());
-        } else if (this instanceof Mismatched not) {
-            return not.mismatched <= changes(command, not.succeeded).size();
-        }
-        return command instanceof Rollback;
+            case Mismatched not -> not.mismatched <= changes(command, not.succeeded).size();
+            case RolledBack _,Compacted _ -> command instanceof Rollback;
+        };
     }
 
     /** The outcome again, for a retry of the command. */

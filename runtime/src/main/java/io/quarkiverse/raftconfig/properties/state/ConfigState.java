@@ -297,12 +297,11 @@ public final class ConfigState {
     }
 
     private Outcome change(StampedCommand command, boolean succeeded) {
-        if (command instanceof Transaction transaction) {
-            return change(transaction, succeeded);
-        } else if (command instanceof Rollback rollback) {
-            return rollBack(rollback);
-        }
-        throw new AssertionError("unhandled command: " + command);
+        return switch (command) {
+            case Transaction transaction -> change(transaction, succeeded);
+            case Rollback rollback -> rollBack(rollback);
+            case SessionCommand _ -> throw new AssertionError("a session has only transactions and rollbacks");
+        };
     }
 
     private Outcome change(Transaction transaction, boolean succeeded) {

@@ -213,15 +213,16 @@ public final class StoreCapacity {
      * The ways in which {@code command} may end: by name, the bytes of each property that it may change; 0 if it is removed.
      */
     private List<Map<String, Long>> ways(Command command, PublishedState state) {
-        if (command instanceof Transaction transaction) {
-            Map<String, Long> way = way(transaction, transaction.changes());
-            return transaction.otherwise().isEmpty() ? List.of(way) : List.of(way, way(transaction, transaction.otherwise()));
-        } else if (command instanceof Rollback rollback) {
-            return ways(rollback, state);
-        } else if (command instanceof RestorePart) {
-            return List.of();
-        }
-        throw new AssertionError("unhandled command: " + command);
+        return switch (command) {
+            case Transaction transaction -> {
+                Map<String, Long> way = way(transaction, transaction.changes());
+                yield transaction.otherwise().isEmpty() ? List.of(way)
+                        : List.of(way, way(transaction, transaction.otherwise()));
+            }
+            case Rollback rollback -> ways(rollback, state);
+            case RestorePart _ -> List.of();
+            case SessionCommand inSession -> ways(inSession.write(), state);
+        };
     }
 
     private static Map<String, Long> way(Transaction transaction, List<Change> changes) {

@@ -20,12 +20,11 @@ public final class EntryCodec {
     }
 
     public static void write(ByteWriter out, Entry entry) {
-        if (entry.payload() instanceof Payload.Command command) {
-            begin(out, COMMAND, entry).bytes(command.bytes());
-        } else if (entry.payload() instanceof Payload.MembershipChange change) {
-            begin(out, MEMBERSHIP_CHANGE, entry).field(change.membership(), MembershipCodec::write);
-        } else {
-            begin(out, NO_OP, entry);
+        switch (entry.payload()) {
+            case Payload.Command(var bytes) -> begin(out, COMMAND, entry).bytes(bytes);
+            case Payload.MembershipChange(var membership) ->
+                begin(out, MEMBERSHIP_CHANGE, entry).field(membership, MembershipCodec::write);
+            case Payload.NoOp _ -> begin(out, NO_OP, entry);
         }
     }
 

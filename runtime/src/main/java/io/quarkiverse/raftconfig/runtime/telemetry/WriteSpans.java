@@ -124,12 +124,12 @@ public final class WriteSpans implements WriteTracer {
     private static void end(io.opentelemetry.api.trace.Span span, String outcome, @Nullable Outcome result, long index,
             Instant ended) {
         span.setAttribute(OUTCOME, outcome);
-        if (result instanceof Outcome.Applied applied) {
-            span.setAttribute(REVISION, applied.revision());
-        } else if (result instanceof Outcome.RolledBack rolledBack) {
-            span.setAttribute(REVISION, rolledBack.revision());
-        } else if (result == null) {
-            span.setAttribute(ERROR_TYPE, outcome).setStatus(StatusCode.ERROR);
+        switch (result) {
+            case Outcome.Applied applied -> span.setAttribute(REVISION, applied.revision());
+            case Outcome.RolledBack rolledBack -> span.setAttribute(REVISION, rolledBack.revision());
+            case null -> span.setAttribute(ERROR_TYPE, outcome).setStatus(StatusCode.ERROR);
+            default -> {
+            }
         }
         if (index > 0) {
             span.setAttribute(INDEX, index);

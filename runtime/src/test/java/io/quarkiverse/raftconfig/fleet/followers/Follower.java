@@ -214,29 +214,36 @@ final class Follower extends Node {
     @Override
     void receivedFromAbove(Link link, FeedFrame frame) {
         FeedStatus ownStatus = feedStatus();
-        if (frame instanceof FeedFrame.Ask ask && ask.request() instanceof FeedRequest.Check check) {
-            Consumer<FeedResponse> asker = response -> link.sendUp(new FeedFrame.Answer(ask.id(), response));
-            if (check.build().equals(build)) {
-                asker.accept(Checks.answerOf(build));
-            } else {
-                check(check.build(), asker);
+        switch (frame) {
+            case FeedFrame.Ask ask when ask.request() instanceof FeedRequest.Check check -> {
+                Consumer<FeedResponse> asker = response -> link.sendUp(new FeedFrame.Answer(ask.id(), response));
+                if (check.build().equals(build)) {
+                    asker.accept(Checks.answerOf(build));
+                } else {
+                    check(check.build(), asker);
+                }
+                return;
             }
-            return;
-        } else if (frame instanceof FeedFrame.Try request) {
-            if (scope != null && request.changes() != null) {
-                tree.count("trials of holders");
+            case FeedFrame.Try request -> {
+                if (scope != null && request.changes() != null) {
+                    tree.count("trials of holders");
+                }
+                return;
             }
-            return;
-        } else if (frame instanceof FeedFrame.Alive alive) {
-            boolean isBehind = ownStatus != null && ownStatus.cluster().equals(alive.cluster())
-                    && alive.revision() < ownStatus.state().revision();
-            if (isBehind) {
-                tree.count("sources behind");
+            case FeedFrame.Alive alive -> {
+                boolean isBehind = ownStatus != null && ownStatus.cluster().equals(alive.cluster())
+                        && alive.revision() < ownStatus.state().revision();
+                if (isBehind) {
+                    tree.count("sources behind");
+                }
             }
-        } else if (frame instanceof FeedFrame.Part part && !link.hasBegun) {
-            link.hasBegun = true;
-            if (ownStatus != null && part.bytes().toArray()[1] != 1) {
-                tree.count("resumes");
+            case FeedFrame.Part part when !link.hasBegun -> {
+                link.hasBegun = true;
+                if (ownStatus != null && part.bytes().toArray()[1] != 1) {
+                    tree.count("resumes");
+                }
+            }
+            default -> {
             }
         }
         if (frame instanceof FeedFrame.Part && isUp) {

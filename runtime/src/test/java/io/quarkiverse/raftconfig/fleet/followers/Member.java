@@ -98,22 +98,27 @@ final class Member extends Node {
             }
             Truth.Cluster current = cluster;
             FeedRequest request = ask.request();
-            if (request instanceof FeedRequest.Write write && !write.cluster().equals(current.id)) {
-                answer(ask.returnAddress(),
+            switch (request) {
+                case FeedRequest.Write write when !write.cluster().equals(current.id) -> answer(ask.returnAddress(),
                         new FeedResponse.Failed(FeedResponse.FailureCause.OUTCOME_UNKNOWN, "it began in another cluster"));
-            } else if (request instanceof FeedRequest.Write write) {
-                SessionCommand command = (SessionCommand) CommandCodec.decode(write.command().toArray());
-                Outcome outcome = tree.truth.apply(command, tree.now());
-                tree.committed();
-                ClusterRevision clusterRevision = new ClusterRevision(current.id, current.newest().revision());
-                answer(ask.returnAddress(), new FeedResponse.Written(clusterRevision, Bytes.wrap(OutcomeCodec.encode(outcome)),
-                        CombinedCheckResults.NOT_ASKED));
-            } else if (request instanceof FeedRequest.Read read) {
-                if (read.command() != null) {
-                    tree.count("dry runs");
+                case FeedRequest.Write write -> {
+                    SessionCommand command = (SessionCommand) CommandCodec.decode(write.command().toArray());
+                    Outcome outcome = tree.truth.apply(command, tree.now());
+                    tree.committed();
+                    ClusterRevision clusterRevision = new ClusterRevision(current.id, current.newest().revision());
+                    answer(ask.returnAddress(),
+                            new FeedResponse.Written(clusterRevision, Bytes.wrap(OutcomeCodec.encode(outcome)),
+                                    CombinedCheckResults.NOT_ASKED));
                 }
-                answer(ask.returnAddress(), new FeedResponse.ReadAt(
-                        new ClusterRevision(current.id, current.newest().revision()), CombinedCheckResults.NOT_ASKED));
+                case FeedRequest.Read read -> {
+                    if (read.command() != null) {
+                        tree.count("dry runs");
+                    }
+                    answer(ask.returnAddress(), new FeedResponse.ReadAt(
+                            new ClusterRevision(current.id, current.newest().revision()), CombinedCheckResults.NOT_ASKED));
+                }
+                default -> {
+                }
             }
         });
     }

@@ -414,16 +414,15 @@ class WatchCursorTest {
         }
 
         static String text(WatchEvent event) {
-            if (event instanceof WatchEvent.Snapshot snapshot) {
-                return snapshot.state().revision() + ": " + snapshot.state().properties().values().stream()
-                        .map(it -> it.name() + "=" + it.value()).collect(Collectors.joining(", ", "{", "}"));
-            } else if (event instanceof WatchEvent.Change change) {
-                return change.revision().revision() + ": " + change.revision().changes().stream().map(Reader::text)
-                        .collect(Collectors.joining(", "));
-            } else if (event instanceof WatchEvent.Reset reset) {
-                return "reset " + reset.oldestRevision();
-            }
-            throw new AssertionError("unhandled event: " + event);
+            return switch (event) {
+                case WatchEvent.Snapshot snapshot ->
+                    snapshot.state().revision() + ": " + snapshot.state().properties().values().stream()
+                            .map(it -> it.name() + "=" + it.value()).collect(Collectors.joining(", ", "{", "}"));
+                case WatchEvent.Change change ->
+                    change.revision().revision() + ": " + change.revision().changes().stream().map(Reader::text)
+                            .collect(Collectors.joining(", "));
+                case WatchEvent.Reset reset -> "reset " + reset.oldestRevision();
+            };
         }
 
         private static String text(PropertyChange change) {

@@ -250,12 +250,10 @@ public final class MembershipRequests extends NodeComponent {
         }
 
         private void answered(Answer given) {
-            if (given instanceof Answer.MembershipChanged changed) {
-                finish(new PeerResponse.MembershipChanged(changed.membershipIndex()));
-            } else if (given instanceof Answer.Refused refused) {
-                refused(refused.reason());
-            } else {
-                fail(RequestFailure.OUTCOME_UNKNOWN,
+            switch (given) {
+                case Answer.MembershipChanged changed -> finish(new PeerResponse.MembershipChanged(changed.membershipIndex()));
+                case Answer.Refused refused -> refused(refused.reason());
+                default -> fail(RequestFailure.OUTCOME_UNKNOWN,
                         "the leader lost its leadership during the change: the next leader completes it or rolls it back");
             }
         }

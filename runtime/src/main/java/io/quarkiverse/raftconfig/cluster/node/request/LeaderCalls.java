@@ -185,24 +185,28 @@ final class LeaderCalls extends NodeComponent {
                 return;
             }
             asked = null;
-            Throwable cause = RequestFailedException.cause(failure);
             if (result != null && inDoubt && !question.isConclusive(result)) {
                 fail(RequestFailure.OUTCOME_UNKNOWN, "what became of the request is forgotten by now");
             } else if (result != null) {
                 close();
                 answer.complete(result);
-            } else if (cause instanceof PeerTransport.NotConnectedException) {
-                tryLater("the leader is not connected");
-            } else if (cause instanceof RejectedWrite && inDoubt && question.isRepeatable()) {
-                // An earlier attempt may still succeed.
-                tryLater(String.valueOf(cause.getMessage()));
-            } else if (cause instanceof RejectedWrite) {
-                close();
-                answer.completeExceptionally(cause);
-            } else if (cause instanceof RequestFailedException rejected) {
-                rejected(rejected.kind(), String.valueOf(rejected.getMessage()));
             } else {
-                rejected(RequestFailure.OUTCOME_UNKNOWN, RequestFailedException.describe(failure));
+                failed(failure);
+            }
+        }
+
+        private void failed(@Nullable Throwable failure) {
+            switch (RequestFailedException.cause(failure)) {
+                case PeerTransport.NotConnectedException _ -> tryLater("the leader is not connected");
+                // An earlier attempt may still succeed.
+                case RejectedWrite rejected when inDoubt && question.isRepeatable() ->
+                    tryLater(String.valueOf(rejected.getMessage()));
+                case RejectedWrite rejected -> {
+                    close();
+                    answer.completeExceptionally(rejected);
+                }
+                case RequestFailedException rejected -> rejected(rejected.kind(), String.valueOf(rejected.getMessage()));
+                case null, default -> rejected(RequestFailure.OUTCOME_UNKNOWN, RequestFailedException.describe(failure));
             }
         }
 

@@ -73,23 +73,22 @@ final class LeaderService extends NodeComponent {
     CompletionStage<PeerResponse> answer(PeerRequest request) {
         if (!host.isLeader()) {
             return PeerResponse.failed(RequestFailure.NO_LEADER, NOT_LEADING);
-        } else if (request instanceof PeerRequest.Propose propose) {
-            return write(propose);
-        } else if (request instanceof PeerRequest.ReadIndex read) {
-            return read(read);
-        } else if (request instanceof PeerRequest.ChangeMembership change) {
-            return change(change.timeoutMillis(),
-                    deadline -> membership.requests().begin(change.request(), node -> true, deadline));
-        } else if (request instanceof PeerRequest.RaiseFeatureLevel raise) {
-            return change(raise.timeoutMillis(),
-                    deadline -> membership.requests().raiseFeatureLevel(raise.level(), deadline));
-        } else if (request instanceof PeerRequest.Join join) {
-            return change(join.timeoutMillis(), deadline -> membership.requests().add(join, deadline))
-                    .thenApply(response -> response instanceof PeerResponse.Failed ? response : new PeerResponse.Done());
-        } else if (request instanceof PeerRequest.Transfer transfer) {
-            return transfer(transfer);
         }
-        throw new AssertionError("unhandled request: " + request.getClass());
+        return switch (request) {
+            case PeerRequest.Propose propose -> write(propose);
+            case PeerRequest.ReadIndex read -> read(read);
+            case PeerRequest.ChangeMembership(long timeoutMillis, var asked) ->
+                change(timeoutMillis, deadline -> membership.requests().begin(asked, node -> true, deadline));
+            case PeerRequest.RaiseFeatureLevel(long timeoutMillis, int level) ->
+                change(timeoutMillis, deadline -> membership.requests().raiseFeatureLevel(level, deadline));
+            case PeerRequest.Join join -> change(join.timeoutMillis(), deadline -> membership.requests().add(join, deadline))
+                    .thenApply(response -> response instanceof PeerResponse.Failed ? response : new PeerResponse.Done());
+            case PeerRequest.Transfer transfer -> transfer(transfer);
+            case PeerRequest.AwaitRevision _,PeerRequest.ToApplication _,PeerRequest.OfFollowers _ ->
+                throw new AssertionError("each member answers " + request.getClass());
+            case PeerRequest.Stopping _,PeerRequest.InstallSnapshot _,PeerRequest.CompareState _ ->
+                throw new AssertionError("the dispatcher answers " + request.getClass());
+        };
     }
 
     /** How many requests are not answered yet, besides writes. */

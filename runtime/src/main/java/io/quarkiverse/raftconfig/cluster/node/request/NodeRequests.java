@@ -111,16 +111,13 @@ public final class NodeRequests extends NodeComponent {
 
     /** For a peer. What is to be appended waits for {@link #flush}. */
     public CompletionStage<PeerResponse> answer(ReplicaId from, PeerRequest request) {
-        if (request instanceof PeerRequest.AwaitRevision question) {
-            return memberQueries.answer(question);
-        } else if (request instanceof PeerRequest.ToApplication question) {
-            return memberQueries.answer(question);
-        } else if (request instanceof PeerRequest.OfFollowers question) {
-            return memberQueries.answer(from.node(), question);
-        } else if (request instanceof PeerRequest.Join join && !host.isLeader()) {
-            return passOn(join);
-        }
-        return service.answerPeer(from.node(), request);
+        return switch (request) {
+            case PeerRequest.AwaitRevision question -> memberQueries.answer(question);
+            case PeerRequest.ToApplication question -> memberQueries.answer(question);
+            case PeerRequest.OfFollowers question -> memberQueries.answer(from.node(), question);
+            case PeerRequest.Join join when !host.isLeader() -> passOn(join);
+            default -> service.answerPeer(from.node(), request);
+        };
     }
 
     /** Brings the request of a node that is not a member yet to the leader. */

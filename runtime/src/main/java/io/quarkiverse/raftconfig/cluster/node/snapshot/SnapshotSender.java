@@ -207,22 +207,26 @@ final class SnapshotSender extends NodeComponent {
             if (!isOpen()) {
                 return;
             }
-            if (response instanceof PeerResponse.SnapshotInstalled) {
-                close();
-                ended(true);
-            } else if (response instanceof PeerResponse.SnapshotChunk expected && goesOn(expected.nextOffset(), sent)) {
-                advanced |= expected.nextOffset() > furthest;
-                furthest = Math.max(furthest, expected.nextOffset());
-                if (expected.nextOffset() == sent.offset()) {
-                    send(sent);
-                } else {
-                    read(expected.nextOffset());
+            switch (response) {
+                case PeerResponse.SnapshotInstalled _ -> {
+                    close();
+                    ended(true);
                 }
-            } else {
-                LOG.debugf("The snapshot for %s stopped at byte %d of %d", to, sent.offset(), sent.sizeBytes());
-                // The peer may have every byte, and make them durable and read them: this can take longer than any chunk before.
-                advanced |= response == null && end(sent) == sent.sizeBytes();
-                ended(false);
+                case PeerResponse.SnapshotChunk expected when goesOn(expected.nextOffset(), sent) -> {
+                    advanced |= expected.nextOffset() > furthest;
+                    furthest = Math.max(furthest, expected.nextOffset());
+                    if (expected.nextOffset() == sent.offset()) {
+                        send(sent);
+                    } else {
+                        read(expected.nextOffset());
+                    }
+                }
+                case null, default -> {
+                    LOG.debugf("The snapshot for %s stopped at byte %d of %d", to, sent.offset(), sent.sizeBytes());
+                    // The peer may have every byte, and make them durable and read them: this can take longer than any chunk before.
+                    advanced |= response == null && end(sent) == sent.sizeBytes();
+                    ended(false);
+                }
             }
         }
 

@@ -152,22 +152,24 @@ public final class FollowerProtocol {
 
     private void onFrame(long now, FeedSource source, FeedFrame frame) {
         source.receivedAtMillis = now;
-        if (frame instanceof FeedFrame.Alive alive) {
-            Reason objection = state.objection(now, alive);
-            if (objection == null) {
-                onAlive(now, source, alive);
-            } else {
-                selector.leave(now, objection);
+        switch (frame) {
+            case FeedFrame.Alive alive -> {
+                Reason objection = state.objection(now, alive);
+                if (objection == null) {
+                    onAlive(now, source, alive);
+                } else {
+                    selector.leave(now, objection);
+                }
             }
-        } else if (frame instanceof FeedFrame.Part part) {
-            onPart(now, source, part);
-        } else if (frame instanceof FeedFrame.Skip skip) {
-            onReceived(now, source.link, new FeedFrame.Part(true, skip.step()));
-            onReceived(now, source.link, skip.alive());
-        } else if (frame instanceof FeedFrame.Answer answer) {
-            requests.received(answer);
-        } else if (frame instanceof FeedFrame.Refer refer) {
-            selector.onReferral(now, refer.addresses());
+            case FeedFrame.Part part -> onPart(now, source, part);
+            case FeedFrame.Skip skip -> {
+                onReceived(now, source.link, new FeedFrame.Part(true, skip.step()));
+                onReceived(now, source.link, skip.alive());
+            }
+            case FeedFrame.Answer answer -> requests.received(answer);
+            case FeedFrame.Refer refer -> selector.onReferral(now, refer.addresses());
+            default -> {
+            }
         }
     }
 

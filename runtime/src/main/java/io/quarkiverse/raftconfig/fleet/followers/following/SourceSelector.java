@@ -224,17 +224,20 @@ final class SourceSelector {
         FeedSource upstream = candidate;
         if (upstream == null || upstream.link != link) {
             return null;
-        } else if (frame instanceof FeedFrame.Refer refer) {
-            onFullCandidate(now, upstream, refer.addresses());
-        } else if (frame instanceof FeedFrame.Rejected) {
-            reject(now, upstream, Reason.REJECTED);
-        } else if (frame instanceof FeedFrame.Alive alive) {
-            Reason objection = objectionToCandidate(now, alive);
-            if (objection == null) {
-                follow(now, upstream);
-                return upstream;
+        }
+        switch (frame) {
+            case FeedFrame.Refer refer -> onFullCandidate(now, upstream, refer.addresses());
+            case FeedFrame.Rejected _ -> reject(now, upstream, Reason.REJECTED);
+            case FeedFrame.Alive alive -> {
+                Reason objection = objectionToCandidate(now, alive);
+                if (objection == null) {
+                    follow(now, upstream);
+                    return upstream;
+                }
+                reject(now, upstream, objection);
             }
-            reject(now, upstream, objection);
+            default -> {
+            }
         }
         return null;
     }

@@ -34,22 +34,22 @@ final class FeedFailures {
     }
 
     private static FailureCause causeOf(Throwable failure) {
-        if (failure instanceof RequestFailedException failed) {
-            return switch (failed.kind()) {
+        return switch (failure) {
+            case RequestFailedException failed -> switch (failed.kind()) {
                 case NO_LEADER -> FailureCause.UNAVAILABLE;
                 case OUTCOME_UNKNOWN -> FailureCause.OUTCOME_UNKNOWN;
                 case STORE_FULL -> FailureCause.STORE_FULL;
                 case TOO_MANY_REQUESTS, CHECKS_OUTDATED -> FailureCause.TOO_MANY_REQUESTS;
                 case MEMBERSHIP_MISMATCH, CHANGE_IN_PROGRESS, CONFLICT -> FailureCause.REFUSED;
             };
-        } else if (failure instanceof NoLeader || RejectedWrite.is(failure, RejectedWrite.Reason.UNCHECKED)) {
-            return FailureCause.UNAVAILABLE;
-        } else if (failure instanceof LimitExceeded limit && limit.kind() == LimitExceeded.Kind.TOO_MANY_REQUESTS) {
-            return FailureCause.TOO_MANY_REQUESTS;
-        }
-        boolean isRejected = failure instanceof RejectedWrite
-                || (failure instanceof RaftConfigException && !(failure instanceof OutcomeUnknown));
-        return isRejected ? FailureCause.REFUSED : FailureCause.OUTCOME_UNKNOWN;
+            case NoLeader _ -> FailureCause.UNAVAILABLE;
+            case RejectedWrite rejected when rejected.reason() == RejectedWrite.Reason.UNCHECKED -> FailureCause.UNAVAILABLE;
+            case LimitExceeded limit when limit.kind() == LimitExceeded.Kind.TOO_MANY_REQUESTS ->
+                FailureCause.TOO_MANY_REQUESTS;
+            case OutcomeUnknown _ -> FailureCause.OUTCOME_UNKNOWN;
+            case RejectedWrite _,RaftConfigException _ -> FailureCause.REFUSED;
+            default -> FailureCause.OUTCOME_UNKNOWN;
+        };
     }
 
     static RuntimeException toException(FeedResponse.Failed failed) {

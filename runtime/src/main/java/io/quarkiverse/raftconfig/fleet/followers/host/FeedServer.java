@@ -220,17 +220,20 @@ final class FeedServer implements ConnectedFollowers {
             processes.put(number, follow.follower());
         }
         FeedFrame frame = feedProtocol.received(loop.nowMillis(), number, sent, identity);
-        if (frame instanceof FeedFrame.Ask ask) {
-            begin(link, budget.claim(identity),
-                    new FollowInput.Ask(new ReturnAddress(number, ask.id()), ask.timeoutMillis(), ask.request()));
-        } else if (frame instanceof FeedFrame.Answer answer) {
-            answeredByFollower(new ReturnAddress(number, answer.id()), answer.response());
-            waits.forEach(it -> it.received(number, answer, identity.mayServe()));
-            completeWaits();
-            List.copyOf(rollCalls).forEach(it -> it.received(number, answer, identity.mayServe()));
-        } else if (frame instanceof FeedFrame.Tried answer) {
-            Optional.ofNullable(tried.get(number)).ifPresent(it -> it.accept(answer));
-        } else if (sent instanceof FeedFrame.Builds) {
+        switch (frame) {
+            case FeedFrame.Ask(long id, long timeoutMillis, FeedRequest request) -> begin(link, budget.claim(identity),
+                    new FollowInput.Ask(new ReturnAddress(number, id), timeoutMillis, request));
+            case FeedFrame.Answer answer -> {
+                answeredByFollower(new ReturnAddress(number, answer.id()), answer.response());
+                waits.forEach(it -> it.received(number, answer, identity.mayServe()));
+                completeWaits();
+                List.copyOf(rollCalls).forEach(it -> it.received(number, answer, identity.mayServe()));
+            }
+            case FeedFrame.Tried answer -> Optional.ofNullable(tried.get(number)).ifPresent(it -> it.accept(answer));
+            case null, default -> {
+            }
+        }
+        if (sent instanceof FeedFrame.Builds) {
             onAnnouncement.run();
         }
         serve(number, link);

@@ -81,11 +81,10 @@ final class FollowerBudget {
     }
 
     static long bytesOf(FeedRequest request) {
-        if (request instanceof FeedRequest.Write write) {
-            return REQUEST_BYTES + write.command().length();
-        } else if (request instanceof FeedRequest.Read read) {
-            return REQUEST_BYTES + (read.command() == null ? 0 : read.command().length());
-        }
-        return AWAIT_BYTES;
+        return switch (request) {
+            case FeedRequest.Write write -> REQUEST_BYTES + write.command().length();
+            case FeedRequest.Read read -> REQUEST_BYTES + (read.command() == null ? 0 : read.command().length());
+            case FeedRequest.Check _,FeedRequest.Await _,FeedRequest.RollCall _ -> AWAIT_BYTES;
+        };
     }
 }

@@ -265,14 +265,25 @@ public final class FollowerNode implements Node, Fleet {
         if (frame instanceof FeedFrame.Try request) {
             step(new FollowInput.TrialInProgress());
             FrameFragmenter.of(participant.onTry(request, server)).forEach(source::send);
-        } else if (frame instanceof FeedFrame.Ask ask && ask.request() instanceof FeedRequest.Check check) {
-            answer(source, ask, RunningApplications.answer(application, server, check, ask.timeoutMillis()));
-        } else if (frame instanceof FeedFrame.Ask ask && ask.request() instanceof FeedRequest.RollCall call) {
-            answer(source, ask, RollCalls.ofNode(application, server, call, ask.timeoutMillis()));
-        } else if (frame instanceof FeedFrame.Ask ask && ask.request() instanceof FeedRequest.Await await) {
-            long timeoutMillis = FeedRequest.Await.shorter(ask.timeoutMillis());
-            answer(source, ask, awaitHere(await.revision(), timeoutMillis)
-                    .thenCombine(server.await(await.revision(), timeoutMillis), FeedResponse.Awaited::and));
+        } else if (frame instanceof FeedFrame.Ask ask) {
+            respond(source, ask);
+        }
+    }
+
+    private void respond(FeedLink source, FeedFrame.Ask ask) {
+        switch (ask.request()) {
+            case FeedRequest.Check check ->
+                answer(source, ask, RunningApplications.answer(application, server, check, ask.timeoutMillis()));
+            case FeedRequest.RollCall call ->
+                answer(source, ask, RollCalls.ofNode(application, server, call, ask.timeoutMillis()));
+            case FeedRequest.Await(long revision) -> {
+                long timeoutMillis = FeedRequest.Await.shorter(ask.timeoutMillis());
+                answer(source, ask, awaitHere(revision, timeoutMillis)
+                        .thenCombine(server.await(revision, timeoutMillis), FeedResponse.Awaited::and));
+            }
+            case FeedRequest.Write _,FeedRequest.Read _ -> {
+                // Only a follower asks these.
+            }
         }
     }
 

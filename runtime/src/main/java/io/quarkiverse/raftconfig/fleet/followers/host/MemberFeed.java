@@ -144,15 +144,14 @@ public final class MemberFeed {
     }
 
     private CompletionStage<FeedResponse> response(FeedLink link, FeedRequest request, long timeoutMillis) {
-        if (request instanceof FeedRequest.Write write) {
-            return write(link, write, timeoutMillis);
-        } else if (request instanceof FeedRequest.Read read) {
-            return read(link, read, timeoutMillis);
-        } else if (request instanceof FeedRequest.Await await) {
-            return fleet.awaitOnFollowers(await.revision(), FeedRequest.Await.shorter(timeoutMillis))
+        return switch (request) {
+            case FeedRequest.Write write -> write(link, write, timeoutMillis);
+            case FeedRequest.Read read -> read(link, read, timeoutMillis);
+            case FeedRequest.Await await -> fleet.awaitOnFollowers(await.revision(), FeedRequest.Await.shorter(timeoutMillis))
                     .thenApply(FeedResponse.Awaited::withoutPlaces);
-        }
-        throw new AssertionError("unhandled question: " + request);
+            case FeedRequest.Check _,FeedRequest.RollCall _ ->
+                throw new AssertionError("only a source asks this: " + request);
+        };
     }
 
     private CompletionStage<FeedResponse> write(FeedLink link, FeedRequest.Write write, long timeoutMillis) {

@@ -125,27 +125,23 @@ final class ApplicationFilter {
     }
 
     Result up(FeedFrame frame) {
-        if (frame instanceof FeedFrame.Resume) {
-            return new Passed(frame);
-        } else if (frame instanceof FeedFrame.Report report) {
-            return passedIf(report.followers() == 1, report);
-        } else if (frame instanceof FeedFrame.Builds announced) {
-            return builds(announced);
-        } else if (frame instanceof FeedFrame.Pending pending) {
-            return passedIf(pending.outdated().byName().keySet().stream().allMatch(scope::covers), pending);
-        } else if (frame instanceof FeedFrame.Census census) {
-            return passedIf(census.builds().keySet().stream().allMatch(it -> isOwn(it) || it.equals(ApplicationBuild.UNKNOWN)),
-                    census);
-        } else if (frame instanceof FeedFrame.Starts starts) {
-            return passedIf(starts.own() != null && isOwn(starts.own().build()) && starts.others().isEmpty(), starts);
-        } else if (frame instanceof FeedFrame.Tried tried) {
-            return trials.contains(tried.trial()) ? passedIf(isOfOneInstance(tried.tally()), tried) : new Ignored();
-        } else if (frame instanceof FeedFrame.Answer answer) {
-            return passedIf(isOwn(answer.response()), answer);
-        } else if (frame instanceof FeedFrame.Ask ask) {
-            return filterRequest(ask);
-        }
-        return new Forged();
+        return switch (frame) {
+            case FeedFrame.Resume _ -> new Passed(frame);
+            case FeedFrame.Report report -> passedIf(report.followers() == 1, report);
+            case FeedFrame.Builds announced -> builds(announced);
+            case FeedFrame.Pending pending ->
+                passedIf(pending.outdated().byName().keySet().stream().allMatch(scope::covers), pending);
+            case FeedFrame.Census census ->
+                passedIf(census.builds().keySet().stream().allMatch(it -> isOwn(it) || it.equals(ApplicationBuild.UNKNOWN)),
+                        census);
+            case FeedFrame.Starts starts ->
+                passedIf(starts.own() != null && isOwn(starts.own().build()) && starts.others().isEmpty(), starts);
+            case FeedFrame.Tried tried ->
+                trials.contains(tried.trial()) ? passedIf(isOfOneInstance(tried.tally()), tried) : new Ignored();
+            case FeedFrame.Answer answer -> passedIf(isOwn(answer.response()), answer);
+            case FeedFrame.Ask ask -> filterRequest(ask);
+            default -> new Forged();
+        };
     }
 
     private static Result passedIf(boolean isOwn, FeedFrame frame) {
@@ -187,26 +183,29 @@ final class ApplicationFilter {
     }
 
     private boolean isOwn(FeedResponse response) {
-        if (response instanceof FeedResponse.Checked checked) {
-            StandaloneValues file = checked.standalone();
-            return checked.checkResult().propertyResults().keySet().stream().allMatch(scope::covers)
-                    && checked.checkResult().logins().stream().allMatch(scope::covers)
-                    && (file == null || file.stored().values().stream().allMatch(scope::covers));
-        } else if (response instanceof FeedResponse.Present present) {
-            return present.instances().stream().allMatch(it -> isOwn(it.build()));
-        }
-        return !(response instanceof FeedResponse.Awaited awaited)
-                || awaited.stale().stream().allMatch(it -> it.application().equals(scope.application()));
+        return switch (response) {
+            case FeedResponse.Checked checked -> {
+                StandaloneValues file = checked.standalone();
+                yield checked.checkResult().propertyResults().keySet().stream().allMatch(scope::covers)
+                        && checked.checkResult().logins().stream().allMatch(scope::covers)
+                        && (file == null || file.stored().values().stream().allMatch(scope::covers));
+            }
+            case FeedResponse.Present(var instances) -> instances.stream().allMatch(it -> isOwn(it.build()));
+            case FeedResponse.Awaited awaited ->
+                awaited.stale().stream().allMatch(it -> it.application().equals(scope.application()));
+            case FeedResponse.Written _,FeedResponse.ReadAt _,FeedResponse.Failed _ -> true;
+        };
     }
 
     private Result filterRequest(FeedFrame.Ask ask) {
-        if (ask.request() instanceof FeedRequest.Write write) {
-            return command(ask, write.command(),
+        return switch (ask.request()) {
+            case FeedRequest.Write write -> command(ask, write.command(),
                     own -> new FeedRequest.Write(write.cluster(), own, write.isCopy(), write.isRehearsed()));
-        } else if (ask.request() instanceof FeedRequest.Read read && read.command() != null) {
-            return command(ask, read.command(), own -> new FeedRequest.Read(own, read.isRehearsed()));
-        }
-        return passedIf(ask.request() instanceof FeedRequest.Read || ask.request() instanceof FeedRequest.Await, ask);
+            case FeedRequest.Read read -> read.command() == null ? new Passed(ask)
+                    : command(ask, read.command(), own -> new FeedRequest.Read(own, read.isRehearsed()));
+            case FeedRequest.Await _ -> new Passed(ask);
+            case FeedRequest.Check _,FeedRequest.RollCall _ -> new Forged();
+        };
     }
 
     private Result command(FeedFrame.Ask ask, Bytes encoded, Function<Bytes, FeedRequest> request) {
@@ -233,14 +232,17 @@ final class ApplicationFilter {
     /** Why the holder may not send it; null if it may. A compare counts too, because it could guess values. */
     private @Nullable String problem(StampedCommand command) {
         String key = command.idempotencyKey();
-        if (command instanceof SessionCommand sessionCommand) {
-            return problem(sessionCommand.write());
-        } else if (key != null && !scope.ownsKey(key)) {
-            return "the idempotency key is not one of the application " + scope.application();
-        } else if (command instanceof Rollback rollback) {
-            return rollback.prefix().startsWith(scope.prefix()) ? null : onlyOwnNames("this rollback also covers other names");
-        }
-        Transaction transaction = (Transaction) command;
+        return switch (command) {
+            case SessionCommand sessionCommand -> problem(sessionCommand.write());
+            case StampedCommand _ when key != null && !scope.ownsKey(key) ->
+                "the idempotency key is not one of the application " + scope.application();
+            case Rollback rollback ->
+                rollback.prefix().startsWith(scope.prefix()) ? null : onlyOwnNames("this rollback also covers other names");
+            case Transaction transaction -> problemOfNames(transaction);
+        };
+    }
+
+    private @Nullable String problemOfNames(Transaction transaction) {
         return Stream.concat(transaction.compares().stream().map(Compare::name),
                 Stream.concat(transaction.changes().stream(), transaction.otherwise().stream()).map(Change::name))
                 .filter(name -> !scope.owns(name)).findFirst()

@@ -122,28 +122,34 @@ public final class FollowerCensus {
         if (subtree == null) {
             return;
         }
-        if (frame instanceof FeedFrame.Report report) {
-            subtree.total = report;
-            subtree.known = subtree.known.after(report);
-        } else if (frame instanceof FeedFrame.Builds announced) {
-            subtree.announced = mayServe
-                    ? new FeedFrame.Builds(List.copyOf(ApplicationBuild.limited(announced.builds().stream())),
-                            announced.buildConstraints())
-                    : firstBuild(announced);
-            builds = null;
-            buildConstraints = null;
-        } else if (frame instanceof FeedFrame.Pending pending) {
-            subtree.outdated = mayServe ? pending.outdated() : OutdatedInstances.of(pending.outdated().byName().keySet());
-            outdated = null;
-        } else if (frame instanceof FeedFrame.Census census) {
-            subtree.known = KnownCensus.of(mayServe ? census : firstInstance(census));
-        } else if (frame instanceof FeedFrame.Starts reported) {
-            if (reported.own() != null) {
-                subtree.start = reported.own();
-                starts.add(now, reported.own());
+        switch (frame) {
+            case FeedFrame.Report report -> {
+                subtree.total = report;
+                subtree.known = subtree.known.after(report);
             }
-            if (mayServe) {
-                reported.others().forEach(start -> starts.add(now, start));
+            case FeedFrame.Builds announced -> {
+                subtree.announced = mayServe
+                        ? new FeedFrame.Builds(List.copyOf(ApplicationBuild.limited(announced.builds().stream())),
+                                announced.buildConstraints())
+                        : firstBuild(announced);
+                builds = null;
+                buildConstraints = null;
+            }
+            case FeedFrame.Pending pending -> {
+                subtree.outdated = mayServe ? pending.outdated() : OutdatedInstances.of(pending.outdated().byName().keySet());
+                outdated = null;
+            }
+            case FeedFrame.Census census -> subtree.known = KnownCensus.of(mayServe ? census : firstInstance(census));
+            case FeedFrame.Starts reported -> {
+                if (reported.own() != null) {
+                    subtree.start = reported.own();
+                    starts.add(now, reported.own());
+                }
+                if (mayServe) {
+                    reported.others().forEach(start -> starts.add(now, start));
+                }
+            }
+            default -> {
             }
         }
     }

@@ -11,6 +11,7 @@ import io.quarkiverse.raftconfig.fleet.checks.model.BuildInstances;
 import io.quarkiverse.raftconfig.fleet.followers.ClusterRevision;
 import io.quarkiverse.raftconfig.fleet.followers.FeedFrame;
 import io.quarkiverse.raftconfig.fleet.followers.FeedRequest;
+import io.quarkiverse.raftconfig.fleet.followers.FeedResponse;
 import io.quarkiverse.raftconfig.fleet.followers.FeedStatus;
 import io.quarkiverse.raftconfig.fleet.followers.FeedTiming;
 import io.quarkiverse.raftconfig.fleet.followers.FollowerIdentity;
@@ -170,17 +171,18 @@ public final class FollowerFeed {
 
     /** The revision that the follower needs for this frame; 0 for none. */
     private static long revisionIn(FeedFrame frame) {
-        if (frame instanceof FeedFrame.Try request) {
-            return request.revision();
-        } else if (frame instanceof FeedFrame.Answer answer) {
-            ClusterRevision clusterRevision = answer.response().shownAt();
-            return clusterRevision == null ? 0 : clusterRevision.revision();
-        } else if (frame instanceof FeedFrame.Ask ask && ask.request() instanceof FeedRequest.Check check) {
-            return check.checkRequest() == null ? 0 : check.checkRequest().revision();
-        } else if (frame instanceof FeedFrame.Ask ask && ask.request() instanceof FeedRequest.RollCall call) {
-            return call.revision();
-        }
-        return frame instanceof FeedFrame.Ask ask && ask.request() instanceof FeedRequest.Await await ? await.revision() : 0;
+        return switch (frame) {
+            case FeedFrame.Try request -> request.revision();
+            case FeedFrame.Answer(_, FeedResponse response) -> {
+                ClusterRevision clusterRevision = response.shownAt();
+                yield clusterRevision == null ? 0 : clusterRevision.revision();
+            }
+            case FeedFrame.Ask(_, _, FeedRequest.Check check) ->
+                check.checkRequest() == null ? 0 : check.checkRequest().revision();
+            case FeedFrame.Ask(_, _, FeedRequest.RollCall call) -> call.revision();
+            case FeedFrame.Ask(_, _, FeedRequest.Await(long revision)) -> revision;
+            default -> 0;
+        };
     }
 
     /** The frame as this node may use it; null if it may not. */
@@ -189,13 +191,18 @@ public final class FollowerFeed {
         if (filter == null || hasEnded) {
             return identity.tokenKey() == null ? frame : null;
         }
-        ApplicationFilter.Result result = filter.up(frame);
-        if (result instanceof ApplicationFilter.Refused refused) {
-            send(refused.answer());
-        } else if (result instanceof ApplicationFilter.Forged) {
-            end();
-        }
-        return result instanceof ApplicationFilter.Passed passed ? passed.frame() : null;
+        return switch (filter.up(frame)) {
+            case ApplicationFilter.Passed(FeedFrame passed) -> passed;
+            case ApplicationFilter.Ignored _ -> null;
+            case ApplicationFilter.Refused(var answer) -> {
+                send(answer);
+                yield null;
+            }
+            case ApplicationFilter.Forged _ -> {
+                end();
+                yield null;
+            }
+        };
     }
 
     /** A holder that lacks no change of its scope is as good as at the newest revision. */

@@ -20,25 +20,26 @@ record Exchange(Request request, String method, @Nullable String body, List<Stri
         if (key != null) {
             headers.addAll(List.of("Idempotency-Key", key));
         }
-        if (request instanceof Request.Put put) {
-            headers.addAll(headers(put.guard()));
-            return new Exchange(request, "PUT", put.value(), headers);
-        } else if (request instanceof Request.Delete delete) {
-            headers.addAll(headers(delete.guard()));
-            return new Exchange(request, "DELETE", null, headers);
-        }
-        return new Exchange(request, "GET", null, headers);
+        return switch (request) {
+            case Request.Put put -> {
+                headers.addAll(headers(put.guard()));
+                yield new Exchange(request, "PUT", put.value(), headers);
+            }
+            case Request.Delete delete -> {
+                headers.addAll(headers(delete.guard()));
+                yield new Exchange(request, "DELETE", null, headers);
+            }
+            case Request.Get _ -> new Exchange(request, "GET", null, headers);
+        };
     }
 
     private static List<String> headers(Guard guard) {
-        if (guard instanceof Guard.Absent) {
-            return List.of("If-None-Match", "*");
-        } else if (guard instanceof Guard.Present) {
-            return List.of("If-Match", "*");
-        } else if (guard instanceof Guard.AtRevision at) {
-            return List.of("If-Match", "\"" + at.revision() + "\"");
-        }
-        return List.of();
+        return switch (guard) {
+            case Guard.Absent _ -> List.of("If-None-Match", "*");
+            case Guard.Present _ -> List.of("If-Match", "*");
+            case Guard.AtRevision at -> List.of("If-Match", "\"" + at.revision() + "\"");
+            case Guard.None _ -> List.of();
+        };
     }
 
     Response with(Replica replica, String property, Duration patience, String query) {

@@ -24,15 +24,17 @@ final class Tally {
             return;
         }
         operations.incrementAndGet();
-        if (response instanceof Response.Done) {
-            acknowledged.incrementAndGet();
-            long now = System.nanoTime();
-            long gap = now - lastAcknowledged.getAndSet(now);
-            longestGap.accumulateAndGet(gap, Math::max);
-        } else if (response instanceof Response.Refused) {
-            refused.incrementAndGet();
-        } else if (response instanceof Response.Unknown && !(request instanceof Request.Get)) {
-            unknown.incrementAndGet();
+        switch (response) {
+            case Response.Done _ -> {
+                acknowledged.incrementAndGet();
+                long now = System.nanoTime();
+                long gap = now - lastAcknowledged.getAndSet(now);
+                longestGap.accumulateAndGet(gap, Math::max);
+            }
+            case Response.Refused _ -> refused.incrementAndGet();
+            case Response.Unknown _ when !(request instanceof Request.Get) -> unknown.incrementAndGet();
+            default -> {
+            }
         }
     }
 

@@ -183,20 +183,22 @@ public final class Manifests {
 
     /** The model keeps what it does not know instead of refusing it. */
     private static void assertNothingUnknown(@Nullable Object value, String path) {
-        if (value instanceof Collection<?> values) {
-            values.forEach(one -> assertNothingUnknown(one, path + "[]"));
-        } else if (value instanceof Map<?, ?> map) {
-            map.forEach((key, one) -> assertNothingUnknown(one, path + "." + key));
-        } else if (value instanceof KubernetesResource) {
-            for (Field field : value.getClass().getDeclaredFields()) {
-                if (!Modifier.isStatic(field.getModifiers())) {
-                    Object part = read(field, value);
-                    if (field.getName().equals("additionalProperties")) {
-                        assertThat((Map<?, ?>) part).as("unknown fields of %s", path).isEmpty();
-                    } else {
-                        assertNothingUnknown(part, path + "." + field.getName());
+        switch (value) {
+            case Collection<?> values -> values.forEach(one -> assertNothingUnknown(one, path + "[]"));
+            case Map<?, ?> map -> map.forEach((key, one) -> assertNothingUnknown(one, path + "." + key));
+            case KubernetesResource _ -> {
+                for (Field field : value.getClass().getDeclaredFields()) {
+                    if (!Modifier.isStatic(field.getModifiers())) {
+                        Object part = read(field, value);
+                        if (field.getName().equals("additionalProperties")) {
+                            assertThat((Map<?, ?>) part).as("unknown fields of %s", path).isEmpty();
+                        } else {
+                            assertNothingUnknown(part, path + "." + field.getName());
+                        }
                     }
                 }
+            }
+            case null, default -> {
             }
         }
     }
