@@ -140,11 +140,8 @@ public final class MemberFleet implements Fleet, MessageReceiver {
 
     @Override
     public CompletionStage<FeedResponse.Awaited> awaitOnFollowers(long revision, long timeoutMillis) {
-        return followers.await(revision, timeoutMillis).thenCombine(
-                messenger.ask(member -> true, new FeedRequest.Await(revision), timeoutMillis),
-                (awaited, responses) -> responses.stream().filter(FeedResponse.Awaited.class::isInstance)
-                        .map(FeedResponse.Awaited.class::cast)
-                        .reduce(awaited, FeedResponse.Awaited::and));
+        return messenger.gather(followers.await(revision, timeoutMillis), member -> true, new FeedRequest.Await(revision),
+                timeoutMillis, FeedResponse.Awaited.class, FeedResponse.Awaited::and);
     }
 
     @Override

@@ -103,6 +103,10 @@ public sealed interface FeedResponse {
         public Present {
             instances = List.copyOf(instances);
         }
+
+        public Present and(Present other) {
+            return new Present(Stream.concat(instances.stream(), other.instances.stream()).toList());
+        }
     }
 
     /**

@@ -1,6 +1,5 @@
 package io.quarkiverse.raftconfig.fleet.followers.host;
 
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -12,6 +11,7 @@ import java.util.SortedSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
@@ -67,8 +67,8 @@ final class FeedServer implements ConnectedFollowers {
     /** By link, the process that has sent {@link FeedFrame.Follow} on it. */
     private final Map<Long, Long> processes = new ConcurrentSkipListMap<>();
     private final ReschedulableTimer tick;
-    private final List<AwaitedRevision> waits = new ArrayList<>();
-    private final List<FollowerRollCall> rollCalls = new ArrayList<>();
+    /** Each one leaves this list when it is complete, which can happen while the list is read. */
+    private final List<FollowerPoll<?>> polls = new CopyOnWriteArrayList<>();
     /** Requests to followers, by link and id. */
     private final Map<ReturnAddress, Asked> asked = new HashMap<>();
     /** What to do with an answer during a trial, by link. */
@@ -225,9 +225,8 @@ final class FeedServer implements ConnectedFollowers {
                     new FollowInput.Ask(new ReturnAddress(number, id), timeoutMillis, request));
             case FeedFrame.Answer answer -> {
                 answeredByFollower(new ReturnAddress(number, answer.id()), answer.response());
-                waits.forEach(it -> it.received(number, answer, identity.mayServe()));
-                completeWaits();
-                List.copyOf(rollCalls).forEach(it -> it.received(number, answer, identity.mayServe()));
+                polls.forEach(it -> it.received(number, answer, identity.mayServe()));
+                completePolls();
             }
             case FeedFrame.Tried answer -> Optional.ofNullable(tried.get(number)).ifPresent(it -> it.accept(answer));
             case null, default -> {
@@ -286,9 +285,9 @@ final class FeedServer implements ConnectedFollowers {
 
     /** Sends every follower what it lacks, as far as its link has room. To be called after each change. */
     void serveLinks() {
-        waits.forEach(it -> it.askIfPossible(loop.nowMillis()));
+        polls.forEach(it -> it.askIfPossible(loop.nowMillis()));
         links.forEach(this::serve);
-        completeWaits();
+        completePolls();
     }
 
     /** As {@link #serveLinks}, and also closes silent links and counts the followers. */
@@ -302,7 +301,8 @@ final class FeedServer implements ConnectedFollowers {
         if (handedOver != null && feedProtocol.hasHandedOver(loop.nowMillis())) {
             handedOver.complete(feedProtocol.leaving());
         }
-        boolean isAwaited = !waits.isEmpty() || (handedOver != null && !handedOver.isDone());
+        boolean isAwaited = polls.stream().anyMatch(AwaitedRevision.class::isInstance)
+                || (handedOver != null && !handedOver.isDone());
         roundAtMillis = isAwaited ? Long.MIN_VALUE : loop.nowMillis() + FeedTiming.TICK_MILLIS + TICK_MILLIS / 2;
         if (hasLinks()) {
             tick.setToEarlierOf(loop.nowMillis() + (isAwaited ? TICK_MILLIS_WHILE_AWAITED : TICK_MILLIS));
@@ -366,8 +366,18 @@ final class FeedServer implements ConnectedFollowers {
         }
     }
 
-    private void completeWaits() {
-        waits.removeIf(it -> it.completeIfOver(loop.nowMillis()));
+    private void completePolls() {
+        polls.forEach(FollowerPoll::completeIfNobodyIsLeft);
+    }
+
+    /** Completes the poll after {@code timeoutMillis} at the latest. */
+    private void open(FollowerPoll<?> poll, long timeoutMillis) {
+        polls.add(poll);
+        NodeEventLoop.Timer timer = loop.schedule(timeoutMillis, poll::complete);
+        var _ = poll.result.whenComplete((_, _) -> {
+            timer.cancel();
+            polls.remove(poll);
+        });
     }
 
     @Override
@@ -387,7 +397,8 @@ final class FeedServer implements ConnectedFollowers {
         }
         CompletableFuture<FeedResponse.Awaited> answer = new CompletableFuture<>();
         loop.execute(() -> {
-            waits.add(new AwaitedRevision(feedProtocol, ++lastQuestion, revision, loop.nowMillis(), timeoutMillis, answer));
+            open(new AwaitedRevision(feedProtocol, ++lastQuestion, revision, loop.nowMillis(), timeoutMillis, answer),
+                    timeoutMillis);
             serveAll();
         });
         return answer;
@@ -400,13 +411,7 @@ final class FeedServer implements ConnectedFollowers {
         }
         CompletableFuture<List<Instance>> answers = new CompletableFuture<>();
         loop.execute(() -> {
-            FollowerRollCall open = new FollowerRollCall(feedProtocol, ++lastQuestion, call, timeoutMillis, answers);
-            rollCalls.add(open);
-            NodeEventLoop.Timer timer = loop.schedule(timeoutMillis, open::complete);
-            var _ = answers.thenRun(() -> {
-                timer.cancel();
-                rollCalls.remove(open);
-            });
+            open(new FollowerRollCall(feedProtocol, ++lastQuestion, call, timeoutMillis, answers), timeoutMillis);
             serveLinks();
         });
         return answers;
@@ -568,8 +573,8 @@ final class FeedServer implements ConnectedFollowers {
         }
         tried.remove(number);
         feedProtocol.closed(loop.nowMillis(), number);
-        waits.forEach(it -> it.closed(number));
-        List.copyOf(rollCalls).forEach(it -> it.closed(number));
+        polls.forEach(it -> it.closed(number));
+        completePolls();
         // Another follower can answer what this one was asked.
         asked.keySet().stream().filter(it -> it.link() == number).toList()
                 .forEach(it -> ask(Objects.requireNonNull(asked.remove(it))));
@@ -582,8 +587,7 @@ final class FeedServer implements ConnectedFollowers {
         if (handedOver != null) {
             handedOver.complete(feedProtocol.leaving());
         }
-        waits.forEach(AwaitedRevision::complete);
-        List.copyOf(rollCalls).forEach(FollowerRollCall::complete);
+        polls.forEach(FollowerPoll::complete);
         List.copyOf(asked.keySet()).forEach(it -> answered(it, QueryableApplication.NOT_CHECKED));
     }
 }

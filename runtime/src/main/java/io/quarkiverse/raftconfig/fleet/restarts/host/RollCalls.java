@@ -17,7 +17,6 @@ import io.quarkiverse.raftconfig.fleet.followers.FeedRequest;
 import io.quarkiverse.raftconfig.fleet.followers.FeedResponse;
 import io.quarkiverse.raftconfig.fleet.restarts.Instance;
 import io.quarkiverse.raftconfig.fleet.restarts.Instance.Support;
-import io.quarkiverse.raftconfig.raft.NodeId;
 
 /** Asks all instances of an application, on members and followers, and passes orders to them. Thread-safe. */
 public record RollCalls(MemberMessenger messenger, Supplier<@Nullable QueryableApplication> own,
@@ -25,13 +24,10 @@ public record RollCalls(MemberMessenger messenger, Supplier<@Nullable QueryableA
 
     /** Never fails. */
     public CompletionStage<List<Instance>> ofAll(FeedRequest.RollCall call, Set<String> members, long timeoutMillis) {
-        CompletionStage<List<Instance>> all = ofThisMember(call, timeoutMillis).thenApply(FeedResponse.Present::instances);
-        for (String member : members) {
-            if (!member.equals(self)) {
-                all = all.thenCombine(ask(new NodeId(member), call, timeoutMillis), RollCalls::joined);
-            }
-        }
-        return all.thenApply(Instance::withoutDuplicates);
+        return messenger
+                .gather(ofThisMember(call, timeoutMillis), member -> members.contains(member.value()), call, timeoutMillis,
+                        FeedResponse.Present.class, FeedResponse.Present::and)
+                .thenApply(all -> Instance.withoutDuplicates(all.instances()));
     }
 
     /** A member answers for itself whatever its application is, because the restart of another member depends on it. */
@@ -55,13 +51,6 @@ public record RollCalls(MemberMessenger messenger, Supplier<@Nullable QueryableA
         CompletionStage<List<Instance>> here = own == null ? CompletableFuture.completedFuture(List.of())
                 : own.answer(call, ownMillis);
         return here.thenCombine(below.call(call, ownMillis), RollCalls::joined).thenApply(FeedResponse.Present::new);
-    }
-
-    private CompletionStage<List<Instance>> ask(NodeId member, FeedRequest.RollCall call, long timeoutMillis) {
-        return messenger.ask(member::equals, call, timeoutMillis)
-                .thenApply(responses -> !responses.isEmpty() && responses.getFirst() instanceof FeedResponse.Present present
-                        ? present.instances()
-                        : List.of());
     }
 
     private static List<Instance> joined(List<Instance> one, List<Instance> other) {

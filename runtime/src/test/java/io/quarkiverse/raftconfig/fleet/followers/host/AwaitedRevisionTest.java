@@ -29,7 +29,7 @@ class AwaitedRevisionTest {
 
         // when a later write waits
         CompletableFuture<FeedResponse.Awaited> result = new CompletableFuture<>();
-        new AwaitedRevision(feed, 1, 1, 1_000, 5_000, result).completeIfOver(1_000);
+        new AwaitedRevision(feed, 1, 1, 1_000, 5_000, result).completeIfNobodyIsLeft();
 
         // then
         assertThat(result).isCompletedWithValue(new FeedResponse.Awaited(2, 0, 2));
