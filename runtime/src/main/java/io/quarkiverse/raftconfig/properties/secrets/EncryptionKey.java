@@ -8,6 +8,7 @@ import java.util.Arrays;
 
 import javax.crypto.AEADBadTagException;
 import javax.crypto.Cipher;
+import javax.crypto.Mac;
 import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
@@ -23,6 +24,7 @@ import io.quarkiverse.raftconfig.raft.codec.ByteWriter;
  */
 public final class EncryptionKey {
     private static final String SALT = "quarkus-raft-config secrets 1";
+    private static final String HMAC = "HmacSHA256";
     private static final int KEY_BYTES = 32;
     private static final int NONCE_BYTES = 12;
     private static final int TAG_BITS = 128;
@@ -30,13 +32,13 @@ public final class EncryptionKey {
     private final SecureRandom random = new SecureRandom();
     private final int id;
     private final SecretKeySpec cipherKey;
-    private final byte[] nonceKey;
+    private final SecretKeySpec nonceKey;
 
     EncryptionKey(String secret) {
         Hkdf keys = new Hkdf(SALT, secret);
         this.id = ByteBuffer.wrap(keys.key("id", Integer.BYTES)).getInt();
         this.cipherKey = new SecretKeySpec(keys.key("values", KEY_BYTES), "AES");
-        this.nonceKey = keys.key("nonces", KEY_BYTES);
+        this.nonceKey = new SecretKeySpec(keys.key("nonces", KEY_BYTES), HMAC);
     }
 
     public int id() {
@@ -54,7 +56,7 @@ public final class EncryptionKey {
         } else {
             // Each text after its length, so that different texts never give the same bytes.
             byte[] texts = new ByteWriter().string(name).string(value).string(idempotencyKey).toArray();
-            nonce = Arrays.copyOf(Hkdf.hmac(nonceKey, texts), NONCE_BYTES);
+            nonce = Arrays.copyOf(hmac(texts), NONCE_BYTES);
         }
         try {
             byte[] text = utf8(value);
@@ -81,6 +83,16 @@ public final class EncryptionKey {
             return null;
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("every Java platform has AES-GCM", e);
+        }
+    }
+
+    private byte[] hmac(byte[] bytes) {
+        try {
+            Mac mac = Mac.getInstance(HMAC);
+            mac.init(nonceKey);
+            return mac.doFinal(bytes);
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("every Java platform has " + HMAC, e);
         }
     }
 
