@@ -27,12 +27,14 @@ import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
 import io.quarkiverse.raftconfig.properties.state.DecryptedState;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
 import io.quarkiverse.raftconfig.properties.state.TokenScope;
+import io.quarkiverse.raftconfig.rejection.CodedViolation;
 import io.quarkiverse.raftconfig.writes.CallerName;
 import io.quarkiverse.raftconfig.writes.StoredSecrets;
 import io.quarkiverse.raftconfig.writes.TokenWriter;
 import io.quarkiverse.raftconfig.writes.call.CallingThread;
 import io.quarkiverse.raftconfig.writes.call.RetryingNodeClient;
 import io.quarkiverse.raftconfig.writes.model.CompletedWrite;
+import io.quarkiverse.raftconfig.writes.model.ImportDrift;
 import io.quarkiverse.raftconfig.writes.model.Write;
 import io.quarkiverse.raftconfig.writes.rules.WriteValidator;
 import io.quarkiverse.raftconfig.writes.steps.ResultDelivery;
@@ -128,6 +130,16 @@ public final class ConfigClient {
     /** As {@link Writer#write}. */
     public Uni<CompletedWrite> write(Write write) {
         return writer.write(write, answers);
+    }
+
+    /** As {@link Writer#problemsOfOtherApplications}. */
+    public Uni<List<CodedViolation>> problemsOfOtherApplications(Write write) {
+        return writer.problemsOfOtherApplications(write);
+    }
+
+    /** As {@link Writer#overridesOfOtherApplications}. */
+    public Uni<List<ImportDrift>> overridesOfOtherApplications(Write write) {
+        return writer.overridesOfOtherApplications(write);
     }
 
     /**

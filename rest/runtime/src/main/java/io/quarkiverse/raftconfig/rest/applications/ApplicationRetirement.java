@@ -27,11 +27,11 @@ import io.quarkiverse.raftconfig.rest.http.Problem;
 import io.quarkiverse.raftconfig.rest.http.PropertyViews;
 import io.quarkiverse.raftconfig.rest.properties.WriteRequest;
 import io.quarkiverse.raftconfig.rest.properties.WriteResponses;
+import io.quarkiverse.raftconfig.rest.properties.WriteRoute;
 import io.quarkiverse.raftconfig.writes.TokenRules;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
 import io.quarkiverse.raftconfig.writes.kinds.RetirementWrite;
 import io.quarkiverse.raftconfig.writes.model.Write;
-import io.quarkiverse.raftconfig.writes.model.WritePolicy;
 import io.quarkiverse.raftconfig.writes.steps.ResultDelivery;
 import io.smallrye.mutiny.Uni;
 
@@ -45,8 +45,7 @@ public record ApplicationRetirement(Fleet fleet, ConfigClient client, WriteRespo
         ApplicationTokens.requireOwner(call, application, fleet.node());
         new TokenRules(client.state().tokens(), settings.profilesOfOwners()).problemsOfRetirement(application)
                 .forEach(it -> call.checks().addViolation(it.name(), it.reason()));
-        WriteRequest request = WriteRequest.of(call, WritePolicy.RETIRE, "dryRun", "approval", "comment");
-        request.rejectIfNoneMatch(call.checks());
+        WriteRequest request = WriteRequest.of(call, WriteRoute.RETIRE);
         call.throwIfInvalid();
         // The write expects the state that the response lists, so nothing is left behind that was written meanwhile.
         Uni<ResponseBuilder> attempt = Uni.createFrom()
@@ -54,7 +53,7 @@ public record ApplicationRetirement(Fleet fleet, ConfigClient client, WriteRespo
                 .plug(ResultDelivery.on(call.memory().workers()))
                 .flatMap(state -> write(request, application, state));
         return requireStopped(application).chain(() -> request.matchedRevision() >= 0 ? attempt
-                : attempt.onFailure(RevisionMismatch.class).retry().until(mismatch -> !request.timeout().isOver()));
+                : attempt.onFailure(RevisionMismatch.class).retry().until(mismatch -> !request.timing().timeout().isOver()));
     }
 
     /** Fails while an instance reads the properties of {@code application}, and if a member can't say whether one does. */

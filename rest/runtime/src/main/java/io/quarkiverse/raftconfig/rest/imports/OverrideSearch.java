@@ -43,7 +43,7 @@ public record OverrideSearch(ConfigClient client, UsageReporter usageReporter, A
             // The check of the write finds the others, and there is no other drift to list with them.
             return Uni.createFrom().item(here);
         }
-        return client.writer().overridesOfOtherApplications(request.write(ImportWrite.KIND, request.transaction(null, added)))
+        return client.overridesOfOtherApplications(request.write(ImportWrite.KIND, request.transaction(null, added)))
                 .map(others -> Stream.concat(here.stream(), others.stream()).distinct().toList());
     }
 

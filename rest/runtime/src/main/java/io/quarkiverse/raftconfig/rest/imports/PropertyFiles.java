@@ -64,6 +64,7 @@ import io.quarkiverse.raftconfig.rest.http.TextDecoder;
 import io.quarkiverse.raftconfig.rest.properties.PropertyReads;
 import io.quarkiverse.raftconfig.rest.properties.WriteRequest;
 import io.quarkiverse.raftconfig.rest.properties.WriteResponses;
+import io.quarkiverse.raftconfig.rest.properties.WriteRoute;
 import io.quarkiverse.raftconfig.runtime.source.OverrideResolver;
 import io.quarkiverse.raftconfig.runtime.usage.PropertyUsageAnalyzer;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
@@ -183,8 +184,7 @@ public final class PropertyFiles {
 
     public Uni<ResponseBuilder> importFile(ApiCall call) {
         MediaType type = MediaTypes.sent(call.headers(), MediaTypes.TEXT, MediaTypes.JSON, MediaTypes.YAML);
-        WriteRequest request = WriteRequest.ofImport(call);
-        request.rejectIfNoneMatch(call.checks());
+        WriteRequest request = WriteRequest.of(call, WriteRoute.IMPORT);
         if (request.idempotencyKey() != null && request.matchesAnyRevision()) {
             // A repetition is recognized by its key and its revision.
             call.checks().addViolation("ifMatch", "must be an ETag instead of * if there is an Idempotency-Key");
@@ -337,8 +337,8 @@ public final class PropertyFiles {
                 .deferred(() -> client.read(ReadOptions.LINEARIZABLE.withTimeout(request.timeLeft())))
                 .plug(ResultDelivery.on(request.memory().workers()))
                 .flatMap(state -> write(file, request, state.narrowedTo(file.options().prefix())));
-        return !request.matchesAnyRevision() || request.trial() != null ? attempt
-                : attempt.onFailure(RevisionMismatch.class).retry().until(mismatch -> !request.timeout().isOver())
+        return !request.matchesAnyRevision() || request.timing().trial() != null ? attempt
+                : attempt.onFailure(RevisionMismatch.class).retry().until(mismatch -> !request.timing().timeout().isOver())
                         .onFailure(RevisionMismatch.class)
                         .transform(mismatch -> new LimitExceeded(LimitExceeded.Kind.TOO_MANY_REQUESTS,
                                 "Nothing was imported, because other writes kept changing the store. Retry later, or with a longer "
@@ -377,7 +377,7 @@ public final class PropertyFiles {
         }
         List<CodedViolation> ofOwnBeans = client.writer().problemsOfBeans(draft.write());
         Uni<List<CodedViolation>> found = !ofOwnBeans.isEmpty() ? Uni.createFrom().item(ofOwnBeans)
-                : client.writer().problemsOfOtherApplications(draft.write());
+                : client.problemsOfOtherApplications(draft.write());
         return found.flatMap(problems -> {
             Map<String, CodedReason> more = draft.diff()
                     .causesOf(problems.stream().filter(it -> asks || it.reason().is(ReasonCode.BROKEN_BEAN)).toList());

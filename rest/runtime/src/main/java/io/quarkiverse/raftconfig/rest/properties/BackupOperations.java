@@ -23,7 +23,6 @@ import io.quarkiverse.raftconfig.rest.http.Problem;
 import io.quarkiverse.raftconfig.rest.http.PropertyViews;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
 import io.quarkiverse.raftconfig.writes.kinds.RestoreWrite;
-import io.quarkiverse.raftconfig.writes.model.WritePolicy;
 import io.smallrye.mutiny.Uni;
 
 /**
@@ -65,7 +64,7 @@ public final class BackupOperations {
     public Uni<ResponseBuilder> restore(ApiCall call) {
         Caller.of(call).requireAdmin();
         MediaTypes.sent(call.headers(), MediaTypes.OCTETS);
-        WriteRequest request = WriteRequest.of(call, WritePolicy.RESTORE, "dryRun", "await");
+        WriteRequest request = WriteRequest.of(call, WriteRoute.RESTORE);
         call.throwIfInvalid();
 
         Uni<ResponseBuilder> restored = Uni.createFrom().item(() -> read(call.takeBody()))

@@ -22,7 +22,6 @@ import io.quarkiverse.raftconfig.rest.http.PropertyViews;
 import io.quarkiverse.raftconfig.rest.http.Responses;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
 import io.quarkiverse.raftconfig.writes.kinds.CancelPlanWrite;
-import io.quarkiverse.raftconfig.writes.model.WritePolicy;
 import io.quarkiverse.raftconfig.writes.steps.ResultDelivery;
 import io.smallrye.mutiny.Uni;
 
@@ -66,7 +65,7 @@ public final class PlanOperations {
     public Uni<ResponseBuilder> cancel(ApiCall call, String name) {
         Caller.of(call).requireWrite(name);
         call.checks().name("name", name);
-        WriteRequest request = WriteRequest.of(call, WritePolicy.CANCEL, "dryRun", "approval", "comment");
+        WriteRequest request = WriteRequest.of(call, WriteRoute.CANCEL);
         call.throwIfInvalid();
         // Only a request that may become a proposal uses its key.
         String key = names.needsApproval(name) ? request.idempotencyKey() : null;

@@ -30,7 +30,6 @@ import io.quarkiverse.raftconfig.rest.http.TextDecoder;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
 import io.quarkiverse.raftconfig.writes.kinds.ChangeWrite;
 import io.quarkiverse.raftconfig.writes.model.CompletedWrite;
-import io.quarkiverse.raftconfig.writes.model.WritePolicy;
 import io.smallrye.mutiny.Uni;
 
 /** Writes properties: one by name, several, or depending on conditions. */
@@ -45,7 +44,8 @@ public final class PropertyWrites {
 
     public Uni<ResponseBuilder> rehearse() {
         WriteRequest request = WriteRequest.rehearsal(client.limits());
-        return write(request, request.transaction(null, List.of(new Change("rehearsal", "1", expectation(request)))),
+        return write(request,
+                request.transaction(null, List.of(new Change("rehearsal", "1", request.precondition().expectation()))),
                 completed -> written(completed, request));
     }
 
@@ -54,7 +54,7 @@ public final class PropertyWrites {
         boolean isText = MediaTypes.sent(call.headers(), MediaTypes.JSON, MediaTypes.TEXT).equals(MediaTypes.TEXT);
         RequestChecks checks = call.checks();
         checks.name("name", name);
-        WriteRequest request = WriteRequest.of(call, WritePolicy.CHANGE, WriteRequest.PLANNABLE_VALUES);
+        WriteRequest request = WriteRequest.of(call, WriteRoute.PUT);
         ObjectNode body = isText
                 ? Json.object().put("value", TextDecoder.decode(call.body(), MediaTypes.charset(call.headers())))
                 : call.anyJson();
@@ -65,23 +65,22 @@ public final class PropertyWrites {
         }
         String comment = checks.comment(body);
         call.throwIfInvalid();
-        Change change = new Change(name, value, expectation(request));
+        Change change = new Change(name, value, request.precondition().expectation());
         return write(request, transaction(request, comment, List.of(change)), completed -> written(completed, request));
     }
 
     public Uni<ResponseBuilder> delete(ApiCall call, String name) {
         Caller.of(call).requireWrite(name);
         call.checks().name("name", name);
-        WriteRequest request = WriteRequest.of(call, WritePolicy.CHANGE, WriteRequest.PLANNABLE);
+        WriteRequest request = WriteRequest.of(call, WriteRoute.DELETE);
         call.throwIfInvalid();
-        return write(request, transaction(request, null, List.of(new Change(name, null, expectation(request)))),
+        return write(request, transaction(request, null, List.of(new Change(name, null, request.precondition().expectation()))),
                 completed -> removed(completed, request));
     }
 
     public Uni<ResponseBuilder> patch(ApiCall call) {
         MediaTypes.sent(call.headers(), MediaTypes.MERGE_PATCH);
-        WriteRequest request = WriteRequest.of(call, WritePolicy.CHANGE, WriteRequest.PLANNABLE_VALUES);
-        request.rejectIfNoneMatch(call.checks());
+        WriteRequest request = WriteRequest.of(call, WriteRoute.PATCH);
         ObjectNode body = Json.object();
         readOperations(call, 1, 0).properties().forEach(
                 field -> body.set(call.stored(RequestChecks.printable(field.getKey()), field.getKey()), field.getValue()));
@@ -98,8 +97,7 @@ public final class PropertyWrites {
     public Uni<ResponseBuilder> transact(ApiCall call) {
         MediaTypes.sent(call.headers(), MediaTypes.JSON);
         ObjectNode json = readOperations(call, TransactionBody.ENTRIES_OF_OPERATION, TransactionBody.FIELDS);
-        WriteRequest request = WriteRequest.of(call, WritePolicy.CHANGE, WriteRequest.TRANSACTION);
-        request.rejectIfNoneMatch(call.checks());
+        WriteRequest request = WriteRequest.of(call, WriteRoute.TRANSACT);
         String prefix = call.stored("");
         TransactionBody body = TransactionBody.of(json, call::stored, call.checks());
         Caller.of(call).require(Right.READ, body.compare().stream().map(Compare::name).toList());
@@ -123,17 +121,6 @@ public final class PropertyWrites {
         int max = client.validator().limits().transactionOperations();
         return Json.readObject(call.body(), (int) Math.min(Integer.MAX_VALUE, (long) entriesOfEach * max + otherEntries),
                 () -> client.validator().tooManyOperations("more than " + max));
-    }
-
-    private static Expectation expectation(WriteRequest request) {
-        if (request.isForNew()) {
-            return Expectation.absent();
-        } else if (request.ifMatch() == null) {
-            return Expectation.none();
-        }
-        long revision = request.matchedRevision();
-        // Revision 0 must not match any property, and no property has the largest possible revision.
-        return revision < 0 ? Expectation.present() : Expectation.revision(revision == 0 ? Long.MAX_VALUE : revision);
     }
 
     private static List<Change> changes(ObjectNode body, RequestChecks checks) {

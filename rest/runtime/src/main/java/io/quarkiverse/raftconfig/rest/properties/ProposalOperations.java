@@ -41,7 +41,6 @@ import io.quarkiverse.raftconfig.writes.kinds.ApprovalWrite;
 import io.quarkiverse.raftconfig.writes.kinds.EndProposalWrite;
 import io.quarkiverse.raftconfig.writes.model.AuditLog;
 import io.quarkiverse.raftconfig.writes.model.Write;
-import io.quarkiverse.raftconfig.writes.model.WritePolicy;
 import io.quarkiverse.raftconfig.writes.steps.ResultDelivery;
 import io.smallrye.mutiny.Uni;
 
@@ -125,8 +124,7 @@ public final class ProposalOperations {
             checks.knownFields(call.json(), "");
         }
         Long named = checks.revision("revision", revision);
-        WriteRequest request = WriteRequest.of(call, WritePolicy.APPROVE, "dryRun", "await");
-        request.rejectIfNoneMatch(checks);
+        WriteRequest request = WriteRequest.of(call, WriteRoute.APPROVE);
         String prefix = call.stored("");
         TrialParameters parameters = TrialParameters.of(call);
         call.throwIfInvalid();

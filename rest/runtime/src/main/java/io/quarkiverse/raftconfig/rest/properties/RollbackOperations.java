@@ -18,7 +18,6 @@ import io.quarkiverse.raftconfig.writes.client.ConfigClient;
 import io.quarkiverse.raftconfig.writes.kinds.RollbackWrite;
 import io.quarkiverse.raftconfig.writes.model.CompletedWrite;
 import io.quarkiverse.raftconfig.writes.model.Write;
-import io.quarkiverse.raftconfig.writes.model.WritePolicy;
 import io.quarkiverse.raftconfig.writes.steps.ResultDelivery;
 import io.smallrye.mutiny.Uni;
 
@@ -36,8 +35,7 @@ public final class RollbackOperations {
     public Uni<ResponseBuilder> rollBack(ApiCall call) {
         ObjectNode body = call.json();
         RequestChecks checks = call.checks();
-        WriteRequest request = WriteRequest.of(call, WritePolicy.ROLLBACK, "dryRun", "await", "approval", "comment");
-        request.rejectIfNoneMatch(checks);
+        WriteRequest request = WriteRequest.of(call, WriteRoute.ROLLBACK);
         checks.knownFields(body, "", "comment", "prefix", "toRevision");
         if (!Json.isNumber(body.path("toRevision"), 0)) {
             checks.addViolation("toRevision", "is required, and must be a revision number");

@@ -15,7 +15,6 @@ import io.quarkiverse.raftconfig.rest.http.RequestChecks;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
 import io.quarkiverse.raftconfig.writes.kinds.UndoWrite;
 import io.quarkiverse.raftconfig.writes.model.Write;
-import io.quarkiverse.raftconfig.writes.model.WritePolicy;
 import io.quarkiverse.raftconfig.writes.steps.ResultDelivery;
 import io.smallrye.mutiny.Uni;
 
@@ -36,8 +35,7 @@ public final class UndoOperations {
     public Uni<ResponseBuilder> undo(ApiCall call) {
         ObjectNode body = call.json();
         RequestChecks checks = call.checks();
-        WriteRequest request = WriteRequest.of(call, WritePolicy.UNDO, WriteRequest.TRIABLE);
-        request.rejectIfNoneMatch(checks);
+        WriteRequest request = WriteRequest.of(call, WriteRoute.UNDO);
         checks.knownFields(body, "", "comment", "prefix", "revision");
         if (!Json.isNumber(body.path("revision"), 0)) {
             checks.addViolation("revision", "is required, and must be a revision number");

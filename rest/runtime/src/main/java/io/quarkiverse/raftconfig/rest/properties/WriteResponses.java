@@ -261,20 +261,20 @@ public final class WriteResponses {
      * new ETag.
      */
     public Uni<ResponseBuilder> response(WriteRequest request, int status, long revision, ObjectNode view) {
-        if (request.trial() != null) {
-            request.trial().addTo(view);
+        if (request.timing().trial() != null) {
+            request.timing().trial().addTo(view);
         }
         if (request.isDryRun()) {
             return Uni.createFrom().item(Responses.ok(view.put("dryRun", true)));
         }
-        boolean isLater = request.schedule().isLater();
+        boolean isLater = request.timing().schedule().isLater();
         return awaited(view, revision, request)
                 .map(it -> Response.status(isLater ? 202 : status).type(MediaTypes.JSON).entity(Json.bytes(it))
                         .header("ETag", isLater ? null : ETags.of(revision)));
     }
 
     private Uni<ObjectNode> awaited(ObjectNode view, long revision, WriteRequest request) {
-        return switch (request.await()) {
+        return switch (request.timing().await()) {
             case NONE -> Uni.createFrom().item(view);
             case APPLIED -> withAll(view, revision, request, request.timeLeft());
             case BRIEFLY -> withAll(view, revision, request,
