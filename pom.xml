@@ -675,7 +675,8 @@
             </properties>
         </profile>
         <profile>
-            <!-- With -Dit.test, nothing but those tests: ./mvnw verify -Pstages -Dit.test=FailureIT -pl integration-tests/suites/cluster -am -->
+            <!-- With -Dit.test, nothing but those tests:
+                 ./mvnw verify -Pstages -Dit.test=FailureIT -pl integration-tests/suites/cluster -am -->
             <id>chosen-integration-tests</id>
             <activation>
                 <property>

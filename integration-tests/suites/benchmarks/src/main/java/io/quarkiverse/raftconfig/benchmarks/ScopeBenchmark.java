@@ -20,8 +20,7 @@ import io.quarkus.runtime.Quarkus;
 
 /**
  * A call of a bean through its proxy. It starts the application of {@code integration-tests/applications/live}, which must be
- * on the class
- * path.
+ * on the class path.
  */
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.AverageTime)
