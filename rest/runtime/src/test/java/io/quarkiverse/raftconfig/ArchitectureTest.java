@@ -273,6 +273,11 @@ class ArchitectureTest {
         arrows.put(".runtime.boot", with(and(wiring, "compat"), "org.jboss.logmanager.."));
         arrows.put(".runtime.telemetry", and(wiring, "runtime.boot"));
         arrows.put(".runtime", and(wiring, "runtime.boot", "runtime.telemetry", "runtime.trial"));
+        arrows.put(".fleet.previous",
+                and(followers, "fleet.followers", "fleet.followers.codec", "cluster.ports", "cluster.node"));
+        for (String user : List.of(".fleet", ".fleet.followers.host", ".writes")) {
+            arrows.computeIfPresent(user, (_, imports) -> and(imports, "fleet.previous"));
+        }
         // Everything that uses the state may use its commands, and catch the exception for wrong bytes.
         arrows.replaceAll((name, imports) -> imports.contains(ours("properties.state"))
                 ? and(imports, "properties.command", "properties.bytes")
@@ -349,6 +354,14 @@ class ArchitectureTest {
         MAIN.forEach(type -> packages.add(type.getPackageName().substring(ROOT.length())));
         packages.remove(".rest.runtime");
         assertThat(ARROWS.keySet()).containsAll(packages);
+    }
+
+    /** So the package can be deleted together with a few lines of these classes. */
+    @Test
+    void fewClassesUseWhatOnlyThePreviousReleaseNeeds() {
+        noClasses().that().resideOutsideOfPackage(ours("fleet.previous"))
+                .and().haveNameNotMatching(".*\\.(MemberFleet|FeedServer|SourceConnections|FollowerCauses)")
+                .should().dependOnClassesThat().resideInAPackage(ours("fleet.previous")).check(MAIN);
     }
 
     @Test

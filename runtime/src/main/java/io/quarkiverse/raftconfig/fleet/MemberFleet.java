@@ -28,6 +28,7 @@ import io.quarkiverse.raftconfig.fleet.followers.FeedFrame;
 import io.quarkiverse.raftconfig.fleet.followers.FeedRequest;
 import io.quarkiverse.raftconfig.fleet.followers.FeedResponse;
 import io.quarkiverse.raftconfig.fleet.followers.codec.FeedFrameCodec;
+import io.quarkiverse.raftconfig.fleet.previous.AnyReleaseTransport;
 import io.quarkiverse.raftconfig.fleet.restarts.host.RestartCoordinator;
 import io.quarkiverse.raftconfig.fleet.restarts.host.RollCalls;
 import io.quarkiverse.raftconfig.fleet.trials.host.CoordinatedTrial;
@@ -66,7 +67,7 @@ public final class MemberFleet implements Fleet, MessageReceiver {
 
     /** Starts a member with its fleet. {@link RaftNode#open} has the parameters and the exceptions. */
     public static MemberFleet start(NodeSettings settings, RaftNode.Ports ports, RandomGenerator random) {
-        RaftNode node = RaftNode.open(settings, ports, random);
+        RaftNode node = RaftNode.open(settings, AnyReleaseTransport.around(ports), random);
         MemberFleet fleet = new MemberFleet(node, ports.loop(), settings);
         node.start(fleet);
         return fleet;

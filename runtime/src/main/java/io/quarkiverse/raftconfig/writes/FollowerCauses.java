@@ -7,6 +7,7 @@ import java.util.regex.Pattern;
 
 import io.quarkiverse.raftconfig.PlannedChange;
 import io.quarkiverse.raftconfig.Property;
+import io.quarkiverse.raftconfig.fleet.previous.UndoByTransaction;
 import io.quarkiverse.raftconfig.properties.command.Cause;
 import io.quarkiverse.raftconfig.properties.command.Cause.Detail;
 import io.quarkiverse.raftconfig.properties.command.Rollback;

@@ -55,6 +55,11 @@ public abstract class VirtualTransport<E extends VirtualTransport<E>> implements
     public final void requireFeatureLevel(int level) {
     }
 
+    @Override
+    public final void refuseAsOutdated(NodeId peer) {
+        throw new UnsupportedOperationException("all nodes have this version");
+    }
+
     /** Whether this node has an address of {@code other}. */
     protected abstract boolean finds(E other);
 

@@ -83,6 +83,9 @@ public interface PeerTransport {
      */
     void requireFeatureLevel(int level);
 
+    /** Closes the connection with a peer whose version is too old, and refuses that process from now on. */
+    void refuseAsOutdated(NodeId peer);
+
     /**
      * The peers that should be connected and are not, each with the reason, for people. An immutable copy; contains no address.
      */

@@ -12,113 +12,114 @@ import io.quarkiverse.raftconfig.fleet.restarts.RestartProgress.Away;
 import io.quarkiverse.raftconfig.fleet.restarts.RestartProgress.Before;
 import io.quarkiverse.raftconfig.raft.codec.ByteReader;
 import io.quarkiverse.raftconfig.raft.codec.ByteWriter;
+import io.quarkiverse.raftconfig.raft.codec.FieldReader;
+import io.quarkiverse.raftconfig.raft.codec.FieldWriter;
 import io.quarkiverse.raftconfig.raft.codec.MalformedException;
 
-/** The bytes of a roll call and its answer, and the text of a progress. {@code docs/formats.md} has both formats. */
+/** The fields of a roll call and its answer, and the text of a progress. {@code docs/formats.md} has both formats. */
 public final class RestartCodec {
+    private static final int PROGRESS_VERSION = 3;
 
-    private static final int PROGRESS_VERSION = 2;
-    /** The place of a constant in its list is its byte. */
     private static final List<ExitOrder.Kind> KINDS = List.of(ExitOrder.Kind.CLAIM, ExitOrder.Kind.DRAIN, ExitOrder.Kind.EXIT,
             ExitOrder.Kind.STAY);
-    /** A node of the previous release sends 3 for a follower that is too old for a roll call. */
-    private static final List<Instance.Support> SUPPORTS = List.of(Instance.Support.SUPERVISED, Instance.Support.UNSUPERVISED,
-            Instance.Support.PINNED, Instance.Support.SILENT, Instance.Support.SILENT);
+    private static final List<Instance.Support> SUPPORTS = List.of(Instance.Support.SILENT, Instance.Support.SUPERVISED,
+            Instance.Support.UNSUPERVISED, Instance.Support.PINNED);
     private static final List<Instance.Health> HEALTHS = List.of(Instance.Health.UNKNOWN, Instance.Health.NOT_READY,
             Instance.Health.READY, Instance.Health.ESTABLISHED);
     private static final List<Departure.Stage> STAGES = List.of(Departure.Stage.STAYING, Departure.Stage.CLAIMED,
             Departure.Stage.DRAINING, Departure.Stage.DRAINED, Departure.Stage.EXITING);
-
-    private static final List<ServiceStatus.State> STATES = List.of(ServiceStatus.State.READY, ServiceStatus.State.DOWN,
-            ServiceStatus.State.STARTING, ServiceStatus.State.NO_CHECKS, ServiceStatus.State.NO_ANSWER);
+    private static final List<ServiceStatus.State> STATES = List.of(ServiceStatus.State.NO_ANSWER, ServiceStatus.State.READY,
+            ServiceStatus.State.DOWN, ServiceStatus.State.STARTING, ServiceStatus.State.NO_CHECKS);
 
     private RestartCodec() {
     }
 
-    public static void write(ByteWriter out, ExitOrder order) {
-        out.i64(order.process()).i64(order.claim()).u8(KINDS.indexOf(order.kind()));
+    public static void write(FieldWriter out, ExitOrder order) {
+        out.number(1, order.process()).number(2, order.claim()).constant(3, order.kind(), KINDS);
     }
 
-    public static ExitOrder order(ByteReader in) {
-        return new ExitOrder(in.i64(), in.natural(), ApplicationCodec.constant(KINDS, in));
+    public static ExitOrder order(FieldReader in) {
+        return new ExitOrder(in.number(1), in.natural(2), in.constant(3, KINDS));
     }
 
-    private static void write(ByteWriter out, ServiceStatus service) {
-        out.string(service.version()).u8(STATES.indexOf(service.state())).all(service.downChecks(), ByteWriter::string);
+    public static void write(FieldWriter out, Instance instance) {
+        out.number(1, instance.process()).text(2, instance.node()).record(3, instance.build(), ApplicationCodec::write)
+                .flag(4, instance.isMember()).constant(5, instance.support(), SUPPORTS).constant(6, instance.health(), HEALTHS)
+                .number(7, instance.startRevision()).texts(8, instance.oldValues()).constant(9, instance.stage(), STAGES)
+                .number(10, instance.claim()).record(11, instance.details(), RestartCodec::write);
     }
 
-    private static ServiceStatus service(ByteReader in) {
-        return new ServiceStatus(ApplicationCodec.text(in), ApplicationCodec.constant(STATES, in), texts(in));
+    public static Instance instance(FieldReader in) {
+        return new Instance(in.number(1), ApplicationCodec.text(in, 2), in.record(3, ApplicationCodec::build), in.flag(4),
+                in.constant(5, SUPPORTS), in.constant(6, HEALTHS), in.natural(7), texts(in, 8), in.constant(9, STAGES),
+                in.natural(10), in.optionalRecord(11, RestartCodec::details));
     }
 
-    private static void write(ByteWriter out, InstanceDetails details) {
-        out.field(details.origin(), ApplicationCodec::write).i64(details.probationMillis()).i64(details.drainMillis())
-                .all(details.changed(), ByteWriter::string).all(details.downChecks(), ByteWriter::string)
-                .all(details.failedBeans(), ByteWriter::string).flag(details.hasOpenChecks())
-                .tagged("service", details.service(), RestartCodec::write);
+    private static void write(FieldWriter out, InstanceDetails details) {
+        out.record(1, details.origin(), ApplicationCodec::write).number(2, details.probationMillis())
+                .number(3, details.drainMillis()).texts(4, details.changed()).texts(5, details.downChecks())
+                .texts(6, details.failedBeans()).flag(7, details.hasOpenChecks())
+                .record(8, details.service(), RestartCodec::write);
     }
 
-    private static InstanceDetails details(ByteReader in) {
-        return new InstanceDetails(ApplicationCodec.origin(in), in.natural(), in.natural(), texts(in), texts(in), texts(in),
-                in.flag(), in.tagged("service", RestartCodec::service));
+    private static InstanceDetails details(FieldReader in) {
+        return new InstanceDetails(in.record(1, ApplicationCodec::origin), in.natural(2), in.natural(3), texts(in, 4),
+                texts(in, 5), texts(in, 6), in.flag(7), in.optionalRecord(8, RestartCodec::service));
     }
 
-    public static void write(ByteWriter out, Instance instance) {
-        out.i64(instance.process()).string(instance.node()).field(instance.build(), ApplicationCodec::write)
-                .flag(instance.isMember()).u8(SUPPORTS.lastIndexOf(instance.support())).u8(HEALTHS.indexOf(instance.health()))
-                .i64(instance.startRevision()).all(instance.oldValues(), ByteWriter::string)
-                .u8(STAGES.indexOf(instance.stage()))
-                .i64(instance.claim()).tagged("details", instance.details(), RestartCodec::write);
+    private static void write(FieldWriter out, ServiceStatus service) {
+        out.text(1, service.version()).constant(2, service.state(), STATES).texts(3, service.downChecks());
     }
 
-    public static Instance instance(ByteReader in) {
-        return new Instance(in.i64(), ApplicationCodec.text(in), ApplicationCodec.build(in), in.flag(),
-                ApplicationCodec.constant(SUPPORTS, in), ApplicationCodec.constant(HEALTHS, in), in.natural(),
-                texts(in), ApplicationCodec.constant(STAGES, in), in.natural(), in.tagged("details", RestartCodec::details));
+    private static ServiceStatus service(FieldReader in) {
+        return new ServiceStatus(ApplicationCodec.text(in, 1), in.constant(2, STATES), texts(in, 3));
     }
 
     public static String text(RestartProgress progress) {
-        ByteWriter out = new ByteWriter().u8(PROGRESS_VERSION).string(progress.cluster()).i64(progress.revision())
-                .optional(progress.before(), RestartCodec::write).i32(progress.updated())
-                .all(progress.away(), RestartCodec::write).optional(progress.first(), RestartCodec::write)
-                .i64(progress.progressAtMillis());
+        ByteWriter out = new ByteWriter().u8(PROGRESS_VERSION);
+        // As one record, whose length shows if the text was cut off.
+        new FieldWriter(out).record(1, progress, RestartCodec::write);
         return Base64.getUrlEncoder().withoutPadding().encodeToString(out.toArray());
-    }
-
-    private static void write(ByteWriter out, Before before) {
-        out.i32(before.instances()).i32(before.ready()).flag(before.isComplete()).all(before.names(), ByteWriter::string)
-                .all(before.failedBeans(), ByteWriter::string);
-    }
-
-    private static Before before(ByteReader in) {
-        return new Before(in.count(0), in.count(0), in.flag(), texts(in), texts(in));
-    }
-
-    private static void write(ByteWriter out, Away away) {
-        out.i64(away.process()).i64(away.claim()).string(away.node()).field(away.build(), ApplicationCodec::write)
-                .optional(away.origin(), ApplicationCodec::write).flag(away.isWriteOnlySuspect())
-                .all(away.untriedNames(), ByteWriter::string).i64(away.sinceMillis());
-    }
-
-    private static Away away(ByteReader in) {
-        return new Away(in.i64(), in.natural(), ApplicationCodec.text(in), ApplicationCodec.build(in),
-                in.optional(ApplicationCodec::origin), in.flag(), texts(in), in.natural());
     }
 
     /** Null unless {@link #text} has made {@code text}. */
     public static @Nullable RestartProgress progress(String text) {
         try {
             ByteReader in = new ByteReader(Base64.getUrlDecoder().decode(text));
-            if (in.u8() != PROGRESS_VERSION) {
-                return null;
-            }
-            RestartProgress progress = new RestartProgress(ApplicationCodec.text(in), in.natural(),
-                    in.optional(RestartCodec::before), in.count(0), in.all(38, RestartCodec::away),
-                    in.optional(RestartCodec::away), in.natural());
-            in.end();
-            return progress;
+            return in.u8() == PROGRESS_VERSION ? new FieldReader(in).optionalRecord(1, RestartCodec::progressFields) : null;
         } catch (IllegalArgumentException | MalformedException e) {
             return null;
         }
+    }
+
+    private static void write(FieldWriter out, RestartProgress progress) {
+        out.text(1, progress.cluster()).number(2, progress.revision()).record(3, progress.before(), RestartCodec::write)
+                .number(4, progress.updated()).records(5, progress.away(), RestartCodec::write)
+                .record(6, progress.first(), RestartCodec::write).number(7, progress.progressAtMillis());
+    }
+
+    private static RestartProgress progressFields(FieldReader in) {
+        return new RestartProgress(ApplicationCodec.text(in, 1), in.natural(2), in.optionalRecord(3, RestartCodec::before),
+                in.count(4), in.records(5, RestartCodec::away), in.optionalRecord(6, RestartCodec::away), in.natural(7));
+    }
+
+    private static void write(FieldWriter out, Before before) {
+        out.number(1, before.instances()).number(2, before.ready()).flag(3, before.isComplete()).texts(4, before.names())
+                .texts(5, before.failedBeans());
+    }
+
+    private static Before before(FieldReader in) {
+        return new Before(in.count(1), in.count(2), in.flag(3), texts(in, 4), texts(in, 5));
+    }
+
+    private static void write(FieldWriter out, Away away) {
+        out.number(1, away.process()).number(2, away.claim()).text(3, away.node())
+                .record(4, away.build(), ApplicationCodec::write).record(5, away.origin(), ApplicationCodec::write)
+                .flag(6, away.isWriteOnlySuspect()).texts(7, away.untriedNames()).number(8, away.sinceMillis());
+    }
+
+    private static Away away(FieldReader in) {
+        return new Away(in.number(1), in.natural(2), ApplicationCodec.text(in, 3), in.record(4, ApplicationCodec::build),
+                in.optionalRecord(5, ApplicationCodec::origin), in.flag(6), texts(in, 7), in.natural(8));
     }
 }

@@ -20,7 +20,6 @@ public final class ByteReader {
     private final int end;
     private int at;
     private int elementsLeft = Integer.MAX_VALUE;
-    private @Nullable TaggedFields tagged;
 
     public ByteReader(byte[] bytes) {
         this(bytes, 0, bytes.length);
@@ -79,14 +78,18 @@ public final class ByteReader {
     /** The number of elements that follow, each of at least {@code bytesEach} bytes. */
     public int count(int bytesEach) {
         int count = length(bytesEach);
+        countElements(count);
+        return count;
+    }
+
+    void countElements(int count) {
         if (count > elementsLeft) {
             throw new MalformedException("too many elements");
         }
         elementsLeft -= count;
-        return count;
     }
 
-    private int length(int bytesEach) {
+    int length(int bytesEach) {
         int count = i32();
         if (count < 0 || (long) count * bytesEach > remaining()) {
             throw new MalformedException("a count of " + count + " with " + remaining() + " bytes left");
@@ -105,33 +108,6 @@ public final class ByteReader {
     /** Null if there is no value. */
     public <T> @Nullable T optional(Function<ByteReader, T> reader) {
         return flag() ? reader.apply(this) : null;
-    }
-
-    /** Reads what {@link ByteWriter#tagged} has written at this place; null if there is no such field. */
-    public <T> @Nullable T tagged(String name, Function<ByteReader, T> reader) {
-        ByteReader field = tagged == null ? null : tagged.find(at, name);
-        if (field == null) {
-            return null;
-        }
-        ByteReader in = field.limitedTo(elementsLeft).untagged();
-        T value = reader.apply(in);
-        elementsLeft = in.elementsLeft;
-        return value;
-    }
-
-    /** @param absent the result if there is no such field */
-    public <T> T tagged(String name, T absent, Function<ByteReader, T> reader) {
-        T value = tagged(name, reader);
-        return value == null ? absent : value;
-    }
-
-    /** Takes all remaining bytes as fields with tagged ones after them. Returns a reader for the former. */
-    ByteReader untagged() {
-        int begin = at;
-        ByteReader all = slice(remaining() - Integer.BYTES);
-        ByteReader fields = all.slice(i32());
-        fields.tagged = all.hasMore() ? new TaggedFields(bytes, begin, all.at, all.end) : null;
-        return fields;
     }
 
     /** @param bytesEach the fewest bytes of one value */
@@ -154,17 +130,6 @@ public final class ByteReader {
         return utf8(length(1));
     }
 
-    /** Reads a string without decoding it, and returns whether it is {@code ascii}. */
-    boolean stringIs(String ascii) {
-        int length = length(1);
-        boolean isEqual = length == ascii.length();
-        for (int i = 0; isEqual && i < length; i++) {
-            isEqual = bytes[at + i] == ascii.charAt(i);
-        }
-        at += length;
-        return isEqual;
-    }
-
     String utf8(int length) {
         need(length);
         try {
@@ -185,6 +150,11 @@ public final class ByteReader {
         ByteReader slice = new ByteReader(bytes, at, length).limitedTo(elementsLeft);
         at += length;
         return slice;
+    }
+
+    void skip(int length) {
+        need(length);
+        at += length;
     }
 
     /** Requires the end of the bytes: trailing bytes mean that the format is another one. */

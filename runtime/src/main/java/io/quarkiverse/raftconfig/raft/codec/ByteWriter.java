@@ -1,10 +1,8 @@
 package io.quarkiverse.raftconfig.raft.codec;
 
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
-import java.util.List;
 import java.util.function.BiConsumer;
 
 import org.jspecify.annotations.Nullable;
@@ -15,11 +13,6 @@ import io.quarkiverse.raftconfig.raft.Bytes;
 public final class ByteWriter {
     private byte[] bytes;
     private int size;
-    /** The tagged fields that {@link #appendTagged} has not written yet; null for none. */
-    private @Nullable List<Tagged> tagged;
-
-    private record Tagged(int position, String name, ByteWriter value) {
-    }
 
     public ByteWriter() {
         this(256);
@@ -67,44 +60,6 @@ public final class ByteWriter {
         return value == null ? flag(false) : flag(true).field(value, writer);
     }
 
-    /**
-     * An optional field that a reader may not know. It is written after all other fields of the message, so any record can get
-     * one, also inside of a list. {@link ByteReader#tagged} must ask for it at the same place.
-     *
-     * @param name in ASCII; unique among the tagged fields at this place
-     * @param value null to write nothing
-     */
-    public <T> ByteWriter tagged(String name, @Nullable T value, BiConsumer<ByteWriter, T> writer) {
-        if (value != null) {
-            if (tagged == null) {
-                tagged = new ArrayList<>();
-            }
-            tagged.add(new Tagged(size, name, new ByteWriter(64).field(value, writer).appendTagged(0)));
-        }
-        return this;
-    }
-
-    /** As {@link #tagged(String, Object, BiConsumer)}, but writes nothing if the value equals {@code absent}. */
-    public <T> ByteWriter tagged(String name, T value, T absent, BiConsumer<ByteWriter, T> writer) {
-        return tagged(name, value.equals(absent) ? null : value, writer);
-    }
-
-    boolean hasTagged() {
-        return tagged != null;
-    }
-
-    /** Ends the fields that begin at {@code begin}, in the form that {@link TaggedFields} reads. */
-    ByteWriter appendTagged(int begin) {
-        int length = size - begin;
-        if (tagged != null) {
-            for (Tagged field : tagged) {
-                i32(field.position - begin).string(field.name).bytes(Bytes.wrap(field.value.toArray()));
-            }
-            tagged = null;
-        }
-        return i32(length);
-    }
-
     /** A count (32 bits), and that many values. */
     public <T> ByteWriter all(Collection<T> values, BiConsumer<ByteWriter, T> writer) {
         i32(values.size());
@@ -135,9 +90,6 @@ public final class ByteWriter {
     }
 
     public byte[] toArray() {
-        if (hasTagged()) {
-            throw new IllegalStateException("a tagged field outside of a message");
-        }
         return Arrays.copyOf(bytes, size);
     }
 

@@ -15,18 +15,13 @@ import org.jspecify.annotations.Nullable;
  * <p>
  * A message has a version (8 bits) before the code, and the length of its fields (32 bits) behind it. The version is 1 for each
  * type, and rises when fields are appended. An older build ignores these fields, and all messages of a type that it does not
- * know. A message of the version {@link #COMPLETE} grows by {@link ByteWriter#tagged} fields instead.
+ * know.
  *
  * @param <T> the interface
  * @param <C> what is needed to read a record besides its bytes
  */
 public final class Variants<T, C> {
-    /** The version of a message that has all untagged fields of its type. Only such a message may have tagged ones. */
-    public static final int COMPLETE = 127;
-
     private static final int VERSION = 1;
-    /** Takes the place of {@link #COMPLETE} if tagged fields follow. */
-    private static final int TAGGED = 128;
 
     private final List<Variant<T, C>> all = new ArrayList<>();
 
@@ -76,15 +71,8 @@ public final class Variants<T, C> {
     /** @param version higher than 1 if the message has fields that were appended */
     public void writeMessage(ByteWriter out, int version, T message) {
         Variant<T, C> variant = of(message);
-        int versionAt = out.size();
         int begin = out.u8(version).u8(variant.code).i32(0).size();
         variant.writer.accept(out, message);
-        if (out.hasTagged()) {
-            if (version != COMPLETE) {
-                throw new IllegalStateException("a tagged field in version " + version + " of message " + variant.code);
-            }
-            out.appendTagged(begin).array()[versionAt] = (byte) TAGGED;
-        }
         out.i32At(begin - Integer.BYTES, out.size() - begin);
     }
 
@@ -100,7 +88,7 @@ public final class Variants<T, C> {
         }
         int code = in.u8();
         ByteReader fields = in.slice(in.i32());
-        T message = read(code, version == TAGGED ? fields.untagged() : fields, context.apply(version));
+        T message = read(code, fields, context.apply(version));
         if (message != null && version == VERSION) {
             fields.end();
         }

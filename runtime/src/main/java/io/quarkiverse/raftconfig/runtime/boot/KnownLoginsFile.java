@@ -7,7 +7,7 @@ import java.util.concurrent.Executor;
 import io.quarkiverse.raftconfig.cluster.disk.SmallFile;
 import io.quarkiverse.raftconfig.fleet.checks.KnownLogins;
 import io.quarkiverse.raftconfig.fleet.followers.FeedFrame;
-import io.quarkiverse.raftconfig.fleet.followers.codec.FeedFrameCodec;
+import io.quarkiverse.raftconfig.fleet.followers.codec.LoginsFileCodec;
 import io.quarkiverse.raftconfig.messages.RaftConfigLog;
 import io.quarkiverse.raftconfig.raft.Bytes;
 import io.quarkiverse.raftconfig.writes.client.CoalescingTask;
@@ -29,7 +29,8 @@ record KnownLoginsFile(KnownLogins logins, SmallFile file) {
     private void read() {
         try {
             Bytes bytes = file.read();
-            if (bytes != null && FeedFrameCodec.decode(bytes) instanceof FeedFrame.Logins stored) {
+            FeedFrame.Logins stored = bytes == null ? null : LoginsFileCodec.decode(bytes);
+            if (stored != null) {
                 logins.add(stored);
             }
         } catch (IOException e) {
@@ -39,7 +40,7 @@ record KnownLoginsFile(KnownLogins logins, SmallFile file) {
 
     private void write() {
         try {
-            file.write(FeedFrameCodec.encode(logins.all()));
+            file.write(LoginsFileCodec.encode(logins.all()));
         } catch (IOException e) {
             RaftConfigLog.LOG.loginsNotKept(file.path().toString(), String.valueOf(e.getMessage()));
         }

@@ -43,7 +43,7 @@ final class Link {
 
     /** From the source to the follower. */
     void sendDown(FeedFrame frame) {
-        for (byte[] packet : FrameFragmenter.of(frame)) {
+        for (byte[] packet : new FrameFragmenter().packets(frame)) {
             if (below.scope != null) {
                 above.tree.holders().requireNoMark(below, packet, "a frame to a holder");
             }
@@ -75,7 +75,7 @@ final class Link {
     }
 
     void sendUp(FeedFrame frame) {
-        for (byte[] packet : FrameFragmenter.of(frame)) {
+        for (byte[] packet : new FrameFragmenter().packets(frame)) {
             above.tree.traffic.count(frame, packet.length);
             time.schedule(latencyMicros, () -> {
                 FeedFrame received = isUsable() ? up.received(packet) : null;

@@ -47,7 +47,7 @@ final class FrameClient implements AutoCloseable, FeedLink.Listener {
     }
 
     private void send(FeedFrame frame) {
-        loop.execute(() -> FrameFragmenter.of(frame).forEach(link::send));
+        loop.execute(() -> new FrameFragmenter().packets(frame).forEach(link::send));
     }
 
     /** Waits until the node has closed the link, or has answered a later question. */

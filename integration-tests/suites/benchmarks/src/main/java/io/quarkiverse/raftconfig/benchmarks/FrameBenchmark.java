@@ -42,7 +42,7 @@ public class FrameBenchmark {
     private static final ClusterId CLUSTER = new ClusterId(1, 2);
     private static final Bytes CHANGE = Bytes.wrap(new byte[200]);
 
-    /** The first three are most of what a link carries. The others have tagged fields; the last has 100 instances. */
+    /** The first three are most of what a link carries. The last has 100 instances. */
     @Param({ "alive", "report", "part", "write", "roll-call" })
     String type;
 
@@ -72,6 +72,6 @@ public class FrameBenchmark {
 
     @Benchmark
     public @Nullable FeedFrame writeAndRead() {
-        return reader.received(FrameFragmenter.of(frame).getFirst());
+        return reader.received(reader.packets(frame).getFirst());
     }
 }

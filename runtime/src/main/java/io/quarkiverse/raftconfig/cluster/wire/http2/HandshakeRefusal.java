@@ -16,7 +16,7 @@ enum HandshakeRefusal {
     DIALLED_A_COPY(7, "has dialled a process that a third node refuses, because another process has the same identity"),
     NO_ROOM(8, "is not a member, and the other node accepts no more of these"),
     FEATURE_LEVEL(9, "runs a version that is too old for the feature level of the cluster: update it"),
-    /** For a node that reads less than level 9, whatever the level of the cluster. It knows no other code than 9. */
+    /** For a node that is older than the previous release, whatever the level of the cluster. It knows only the code 9. */
     BELOW_OLDEST_LEVEL(9, "runs a version that is too old for a rolling update. Stop all members, and start them with the "
             + "new version and the same data directories"),
     CERTIFICATE(10, "has a certificate that is not for its node id"),

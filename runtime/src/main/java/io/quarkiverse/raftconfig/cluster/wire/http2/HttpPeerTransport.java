@@ -224,6 +224,16 @@ public final class HttpPeerTransport implements PeerTransport {
     }
 
     @Override
+    public void refuseAsOutdated(NodeId node) {
+        Peer peer = peers.find(node);
+        PeerConnection connection = peer == null ? null : peer.current();
+        if (transportContext != null && connection != null) {
+            transportContext.self.refuseAsOutdated(node, connection.peerProcess);
+            peers.connections().forEach(transportContext::refuse);
+        }
+    }
+
+    @Override
     public SortedMap<NodeId, String> notConnected() {
         return peers.notConnected();
     }

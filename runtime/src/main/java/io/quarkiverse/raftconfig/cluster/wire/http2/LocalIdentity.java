@@ -1,5 +1,7 @@
 package io.quarkiverse.raftconfig.cluster.wire.http2;
 
+import java.util.HashMap;
+import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
 
 import org.jspecify.annotations.Nullable;
@@ -16,6 +18,8 @@ final class LocalIdentity {
     final long process = ThreadLocalRandom.current().nextLong();
     final PeerKeys keys;
     private final PeerTransport.Local local;
+    /** By node, its last process that has turned out to be too old, although its handshake does not show that. */
+    private final Map<NodeId, Long> outdated = new HashMap<>();
     private int requiredLevel = FeatureLevel.FIRST;
     private @Nullable ClusterId cluster;
 
@@ -57,6 +61,10 @@ final class LocalIdentity {
         requiredLevel = level;
     }
 
+    void refuseAsOutdated(NodeId node, long ofProcess) {
+        outdated.put(node, ofProcess);
+    }
+
     /**
      * Why this node can't be connected with another one; null if it can.
      *
@@ -64,11 +72,11 @@ final class LocalIdentity {
      * @param level the newest feature level that it reads
      */
     @Nullable
-    HandshakeRefusal refusalOf(@Nullable ClusterId other, int level) {
+    HandshakeRefusal refusalOf(@Nullable ClusterId other, int level, long ofProcess) {
         if (cluster != null && other != null && !cluster.equals(other)) {
             return HandshakeRefusal.OTHER_CLUSTER;
         }
-        if (level < FeatureLevel.OLDEST_WRITTEN) {
+        if (level < FeatureLevel.OLDEST_WRITTEN || outdated.containsValue(ofProcess)) {
             return HandshakeRefusal.BELOW_OLDEST_LEVEL;
         }
         return level < requiredLevel ? HandshakeRefusal.FEATURE_LEVEL : null;

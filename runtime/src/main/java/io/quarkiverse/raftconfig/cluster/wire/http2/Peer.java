@@ -244,7 +244,8 @@ final class Peer implements PeerDial.Outcome {
 
     /** Checks what the other end has sent in its handshake. */
     private @Nullable HandshakeRefusal refusalOf(PeerConnection connection) {
-        HandshakeRefusal refusal = transportContext.self.refusalOf(connection.peerCluster, connection.peerFeatureLevel);
+        HandshakeRefusal refusal = transportContext.self.refusalOf(connection.peerCluster, connection.peerFeatureLevel,
+                connection.peerProcess);
         if (refusal == null && current != null) {
             refusal = current.refusalOf(connection.peer, connection.peerProcess);
         }

@@ -55,7 +55,7 @@ final class PeerAdmission {
             // A node that dials seed addresses may find itself. It recognizes itself in the welcome.
             return transportContext.self.process == hello.process() ? null : HandshakeRefusal.DUPLICATE_NODE_ID;
         }
-        HandshakeRefusal refusal = transportContext.self.refusalOf(hello.cluster(), hello.featureLevel());
+        HandshakeRefusal refusal = transportContext.self.refusalOf(hello.cluster(), hello.featureLevel(), hello.process());
         if (refusal != null) {
             return refusal;
         } else if (transportContext.peers.selfIsCopy()) {

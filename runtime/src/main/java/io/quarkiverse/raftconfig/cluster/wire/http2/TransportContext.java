@@ -64,7 +64,7 @@ final class TransportContext {
 
     /** Closes the connection if this node can't be connected with that one any more; returns whether it did. */
     boolean refuse(PeerConnection connection) {
-        HandshakeRefusal refusal = self.refusalOf(connection.peerCluster, connection.peerFeatureLevel);
+        HandshakeRefusal refusal = self.refusalOf(connection.peerCluster, connection.peerFeatureLevel, connection.peerProcess);
         if (refusal != null) {
             log.refused(connection.peer.node(), refusal);
             connection.close("it " + refusal.words);

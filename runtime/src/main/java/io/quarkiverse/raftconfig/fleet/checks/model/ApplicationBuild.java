@@ -31,7 +31,7 @@ public record ApplicationBuild(String application, String schema,
 
     /** The most that a node announces. */
     public static final int ANNOUNCED_MAX = 1_024;
-    static final int TEXT_MAX = 255;
+    public static final int TEXT_MAX = 255;
 
     private static final Comparator<ApplicationBuild> ORDER = Comparator.comparing(ApplicationBuild::application)
             .thenComparing(ApplicationBuild::schema)

@@ -1,106 +1,107 @@
 package io.quarkiverse.raftconfig.fleet.checks.model;
 
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 
-import io.quarkiverse.raftconfig.raft.codec.ByteReader;
-import io.quarkiverse.raftconfig.raft.codec.ByteWriter;
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.raft.codec.FieldReader;
+import io.quarkiverse.raftconfig.raft.codec.FieldWriter;
 import io.quarkiverse.raftconfig.raft.codec.MalformedException;
 
-/** The bytes of the fields that many frames have. {@link CheckCodec} and {@link BuildCodec} have the larger ones. */
+/** The fields that many frames have. {@link CheckCodec} and {@link BuildCodec} have the larger ones. */
 public final class ApplicationCodec {
     /** An application may be faulty, and its texts end up in responses. */
     static final int TEXT_LENGTH_MAX = 1_000;
     private static final int PLACES_MAX = 100;
-    /** By their codes. */
+
     private static final List<ProcessOrigin.Role> ROLES = List.of(ProcessOrigin.Role.REPLICA, ProcessOrigin.Role.JOB,
             ProcessOrigin.Role.UNDECIDED);
 
     private ApplicationCodec() {
     }
 
-    public static void write(ByteWriter out, ApplicationBuild build) {
-        out.string(build.application())
-                .string(build.profiles().isEmpty() ? build.schema()
-                        : build.schema() + " " + String.join(",", build.profiles()));
+    public static void write(FieldWriter out, ApplicationBuild build) {
+        out.text(1, build.application()).text(2, build.schema()).texts(3, build.profiles());
     }
 
-    public static ApplicationBuild build(ByteReader in) {
-        String application = in.string();
-        String text = in.string();
-        if (Math.max(application.length(), text.length()) > ApplicationBuild.TEXT_MAX) {
-            throw new MalformedException("a build with a long name");
+    public static ApplicationBuild build(FieldReader in) {
+        return new ApplicationBuild(name(in, 1), name(in, 2), in.texts(3));
+    }
+
+    /** Members keep these in memory. */
+    static String name(FieldReader in, int field) {
+        String name = in.text(field);
+        if (name.length() > ApplicationBuild.TEXT_MAX) {
+            throw new MalformedException("a build or a node with a long name");
         }
-        String[] parts = text.split(" ", 2);
-        return new ApplicationBuild(application, parts[0], parts.length == 1 ? List.of() : List.of(parts[1].split(",", -1)));
+        return name;
     }
 
-    public static void writeBuilds(ByteWriter out, List<ApplicationBuild> builds) {
-        out.all(builds, ApplicationCodec::write);
+    /** For {@link FieldWriter#records}: an entry whose key is a build, and whose value is a record. */
+    public static <V> BiConsumer<FieldWriter, Map.Entry<ApplicationBuild, V>> withBuild(BiConsumer<FieldWriter, V> value) {
+        return (out, it) -> out.record(1, it.getKey(), ApplicationCodec::write).record(2, it.getValue(), value);
     }
 
-    public static List<ApplicationBuild> builds(ByteReader in) {
-        return in.all(8, ApplicationCodec::build);
+    /** @param value reads field 2 */
+    public static <V> SortedMap<ApplicationBuild, V> byBuild(FieldReader in, int field, Function<FieldReader, V> value) {
+        return in.map(field, entry -> entry.record(1, ApplicationCodec::build), value);
     }
 
-    public static void write(ByteWriter out, ProcessOrigin origin) {
-        out.i64(origin.slot()).i64(origin.release()).u8(ROLES.indexOf(origin.role()));
+    public static void write(FieldWriter out, ProcessOrigin origin) {
+        out.number(1, origin.slot()).number(2, origin.release()).constant(3, origin.role(), ROLES);
     }
 
-    public static ProcessOrigin origin(ByteReader in) {
-        return new ProcessOrigin(in.i64(), in.i64(), constant(ROLES, in));
+    public static ProcessOrigin origin(FieldReader in) {
+        return new ProcessOrigin(in.number(1), in.number(2), in.constant(3, ROLES));
     }
 
-    static void write(ByteWriter out, FailedReader failed) {
-        out.string(failed.place()).string(failed.reason());
+    static void write(FieldWriter out, FailedReader failed) {
+        out.text(1, failed.place()).text(2, failed.reason());
     }
 
-    static FailedReader failedReader(ByteReader in) {
-        return new FailedReader(text(in), text(in));
+    static FailedReader failedReader(FieldReader in) {
+        return new FailedReader(text(in, 1), text(in, 2));
     }
 
-    public static <K, V> void writeMap(ByteWriter out, SortedMap<K, V> map, BiConsumer<ByteWriter, K> key,
-            BiConsumer<ByteWriter, V> value) {
-        out.all(map.entrySet(), (to, entry) -> to.field(entry.getKey(), key).field(entry.getValue(), value));
+    static void writeTextEntry(FieldWriter out, Map.Entry<String, String> entry) {
+        out.text(1, entry.getKey()).text(2, entry.getValue());
     }
 
-    /** Each entry must have at least 8 bytes. */
-    public static <K extends Comparable<K>, V> SortedMap<K, V> map(ByteReader in, Function<ByteReader, K> key,
-            Function<ByteReader, V> value) {
-        SortedMap<K, V> map = new TreeMap<>();
-        for (int left = in.count(8); left > 0; left--) {
-            map.put(key.apply(in), value.apply(in));
-        }
-        return map;
+    static SortedMap<String, String> textMap(FieldReader in, int field) {
+        return in.map(field, entry -> entry.text(1), entry -> entry.text(2));
     }
 
-    /** @param all by their codes */
-    public static <E> E constant(List<E> all, ByteReader in) {
-        int code = in.u8();
-        if (code >= all.size()) {
-            throw new MalformedException("no such constant: " + code);
-        }
-        return all.get(code);
+    /** As {@link #textMap}, with {@link #shortened} texts. */
+    static SortedMap<String, String> shortTextMap(FieldReader in, int field) {
+        return in.map(field, entry -> text(entry, 1), entry -> text(entry, 2));
     }
 
-    public static void writeTexts(ByteWriter out, List<String> texts) {
-        out.all(texts, ByteWriter::string);
+    /** Reads a {@link #shortened} text. */
+    public static String text(FieldReader in, int field) {
+        return shortened(in.text(field));
     }
 
-    public static List<String> texts(ByteReader in) {
-        return in.all(4, ApplicationCodec::text);
+    static @Nullable String optionalText(FieldReader in, int field) {
+        String text = in.optionalText(field);
+        return text == null ? null : shortened(text);
     }
 
-    /** The first {@link #PLACES_MAX} of {@link #texts}. */
-    static List<String> firstTexts(ByteReader in) {
-        return texts(in).stream().limit(PLACES_MAX).toList();
+    public static List<String> texts(FieldReader in, int field) {
+        List<String> texts = in.texts(field);
+        return texts.isEmpty() ? texts : texts.stream().map(ApplicationCodec::shortened).toList();
     }
 
-    public static String text(ByteReader in) {
-        String text = in.string();
+    /** The first {@link #PLACES_MAX}. */
+    public static List<String> first(List<String> texts) {
+        return texts.stream().limit(PLACES_MAX).toList();
+    }
+
+    /** The first {@link #TEXT_LENGTH_MAX} characters. */
+    public static String shortened(String text) {
         return text.codePointCount(0, text.length()) <= TEXT_LENGTH_MAX ? text
                 : text.substring(0, text.offsetByCodePoints(0, TEXT_LENGTH_MAX));
     }

@@ -1,29 +1,26 @@
 package io.quarkiverse.raftconfig.fleet.checks.model;
 
-import static io.quarkiverse.raftconfig.fleet.checks.model.ApplicationCodec.build;
-import static io.quarkiverse.raftconfig.fleet.checks.model.ApplicationCodec.builds;
-import static io.quarkiverse.raftconfig.fleet.checks.model.ApplicationCodec.constant;
-import static io.quarkiverse.raftconfig.fleet.checks.model.ApplicationCodec.failedReader;
-import static io.quarkiverse.raftconfig.fleet.checks.model.ApplicationCodec.firstTexts;
-import static io.quarkiverse.raftconfig.fleet.checks.model.ApplicationCodec.map;
+import static io.quarkiverse.raftconfig.fleet.checks.model.ApplicationCodec.name;
+import static io.quarkiverse.raftconfig.fleet.checks.model.ApplicationCodec.shortTextMap;
 import static io.quarkiverse.raftconfig.fleet.checks.model.ApplicationCodec.text;
+import static io.quarkiverse.raftconfig.fleet.checks.model.ApplicationCodec.textMap;
 import static io.quarkiverse.raftconfig.fleet.checks.model.ApplicationCodec.texts;
-import static io.quarkiverse.raftconfig.fleet.checks.model.ApplicationCodec.writeMap;
 
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 
+import io.quarkiverse.raftconfig.raft.Bytes;
 import io.quarkiverse.raftconfig.raft.codec.ByteReader;
 import io.quarkiverse.raftconfig.raft.codec.ByteWriter;
+import io.quarkiverse.raftconfig.raft.codec.FieldReader;
+import io.quarkiverse.raftconfig.raft.codec.FieldWriter;
 import io.quarkiverse.raftconfig.raft.codec.MalformedException;
 
-/**
- * The bytes of what instances report without being asked, as fields of frames. Some fields of the elements of a list follow the
- * whole list, and may be missing. A new field is a tagged one in the element itself.
- */
+/** The fields of what instances report without being asked. */
 public final class BuildCodec {
-    /** By their codes. */
     private static final List<InstanceStart.Outcome> OUTCOMES = List.of(InstanceStart.Outcome.OPEN, InstanceStart.Outcome.LOST,
             InstanceStart.Outcome.STOPPED, InstanceStart.Outcome.FAILED, InstanceStart.Outcome.EXITED,
             InstanceStart.Outcome.GOOD);
@@ -31,141 +28,96 @@ public final class BuildCodec {
     private BuildCodec() {
     }
 
-    public static void write(ByteWriter out, OutdatedInstances outdated) {
-        writeMap(out.i64(outdated.instances()), outdated.byName(), ByteWriter::string, ByteWriter::i64);
+    public static void write(FieldWriter out, OutdatedInstances outdated) {
+        out.number(1, outdated.instances()).records(2, outdated.byName().entrySet(), BuildCodec::writeCount);
     }
 
-    public static OutdatedInstances outdated(ByteReader in) {
-        return new OutdatedInstances(in.natural(), map(in, ByteReader::string, ByteReader::natural));
+    public static OutdatedInstances outdated(FieldReader in) {
+        return new OutdatedInstances(in.natural(1), counts(in, 2));
     }
 
-    /** Without their overrides. */
-    public static void writeConstraints(ByteWriter out, SortedMap<ApplicationBuild, BuildConstraints> all) {
-        writeMap(out, all, ApplicationCodec::write, BuildCodec::write);
-        all.values().forEach(it -> write(out, it.used()));
+    private static void writeCount(FieldWriter out, Map.Entry<String, Long> count) {
+        out.text(1, count.getKey()).number(2, count.getValue());
     }
 
-    public static SortedMap<ApplicationBuild, BuildConstraints> constraints(ByteReader in) {
-        SortedMap<ApplicationBuild, BuildConstraints> all = map(in, ApplicationCodec::build, BuildCodec::constraintsOfBuild);
-        if (in.hasMore()) {
-            all.replaceAll((_, it) -> it.with(usedNames(in), it.overrides()));
-        }
-        return all;
+    private static SortedMap<String, Long> counts(FieldReader in, int field) {
+        return in.map(field, entry -> entry.text(1), entry -> entry.natural(2));
     }
 
-    private static void write(ByteWriter out, BuildConstraints constraints) {
-        writeMap(out, constraints.held(), ByteWriter::string, ByteWriter::string);
-        out.all(constraints.keys(), ByteWriter::i32).tagged("login", constraints.login(), ApplicationCodec::writeTexts);
+    public static void write(FieldWriter out, BuildConstraints constraints) {
+        out.records(1, constraints.held().entrySet(), ApplicationCodec::writeTextEntry)
+                .records(2, constraints.keys(), (to, key) -> to.number(1, key))
+                .bytes(3, bytesOf(constraints.used()))
+                .records(4, constraints.overrides().byNode().entrySet(),
+                        (to, it) -> to.text(1, it.getKey()).bytes(2, bytesOf(it.getValue())))
+                .record(5, constraints.login(), (to, globs) -> to.texts(1, globs));
     }
 
-    private static BuildConstraints constraintsOfBuild(ByteReader in) {
-        return new BuildConstraints(map(in, ByteReader::string, ByteReader::string), new TreeSet<>(in.all(4, ByteReader::i32)),
-                UsedNames.ANY, OverriddenNames.NONE, in.tagged("login", ApplicationCodec::texts));
+    public static BuildConstraints constraints(FieldReader in) {
+        return new BuildConstraints(textMap(in, 1), new TreeSet<>(in.records(2, key -> (int) key.number(1))), usedNames(in, 3),
+                new OverriddenNames(in.map(4, entry -> text(entry, 1), entry -> usedNames(entry, 2))),
+                in.optionalRecord(5, globs -> texts(globs, 1)));
     }
 
-    public static void writeOverrides(ByteWriter out, SortedMap<ApplicationBuild, BuildConstraints> all) {
-        all.values().forEach(it -> writeMap(out, it.overrides().byNode(), ByteWriter::string, BuildCodec::write));
+    /** Checksums are random and many, so each takes just its four bytes. */
+    private static Bytes bytesOf(UsedNames names) {
+        return Bytes.wrap(new ByteWriter().all(names.checksums(), ByteWriter::i32).toArray());
     }
 
-    public static void readOverrides(ByteReader in, SortedMap<ApplicationBuild, BuildConstraints> into) {
-        into.replaceAll(
-                (_, it) -> it.with(it.used(), new OverriddenNames(map(in, ApplicationCodec::text, BuildCodec::usedNames))));
+    private static UsedNames usedNames(FieldReader in, int field) {
+        ByteReader checksums = new ByteReader(in.bytes(field).toArray());
+        return UsedNames.ofChecksums(IntStream.range(0, checksums.count(Integer.BYTES)).map(_ -> checksums.i32()));
     }
 
-    private static void write(ByteWriter out, UsedNames names) {
-        out.all(names.checksums(), ByteWriter::i32);
+    public static void write(FieldWriter out, LoginNames.Known known) {
+        out.number(1, known.version()).texts(2, known.names().profiles()).texts(3, known.names().globs());
     }
 
-    private static UsedNames usedNames(ByteReader in) {
-        return UsedNames.ofChecksums(in.all(4, ByteReader::i32).stream().mapToInt(Integer::intValue));
+    public static LoginNames.Known knownLogin(FieldReader in) {
+        return new LoginNames.Known(in.natural(1), new LoginNames(texts(in, 2), texts(in, 3)));
     }
 
-    public static void write(ByteWriter out, LoginNames.Known known) {
-        out.i64(known.version()).all(known.names().profiles(), ByteWriter::string).all(known.names().globs(),
-                ByteWriter::string);
+    public static void write(FieldWriter out, InstanceStart start) {
+        out.number(1, start.id()).record(2, start.build(), ApplicationCodec::write).text(3, start.node())
+                .number(4, start.revision()).number(5, start.beganAtMillis()).number(6, start.link())
+                .constant(7, start.outcome(), OUTCOMES).record(8, start.inputs(), BuildCodec::write)
+                .record(9, start.origin(), ApplicationCodec::write);
     }
 
-    public static LoginNames.Known knownLogin(ByteReader in) {
-        return new LoginNames.Known(in.natural(), new LoginNames(texts(in), texts(in)));
+    public static InstanceStart instanceStart(FieldReader in) {
+        return new InstanceStart(in.number(1), in.record(2, ApplicationCodec::build), name(in, 3), in.natural(4),
+                in.natural(5), in.natural(6), in.constant(7, OUTCOMES), in.optionalRecord(8, BuildCodec::inputs),
+                in.optionalRecord(9, ApplicationCodec::origin));
     }
 
-    /** Without its inputs. */
-    public static void write(ByteWriter out, InstanceStart start) {
-        out.i64(start.id()).field(start.build(), ApplicationCodec::write).string(start.node()).i64(start.revision())
-                .i64(start.beganAtMillis()).i64(start.link()).u8(OUTCOMES.indexOf(start.outcome()))
-                .tagged("origin", start.origin(), ApplicationCodec::write);
+    private static void write(FieldWriter out, StartInputs inputs) {
+        out.number(1, inputs.fromRevision()).texts(2, inputs.changed()).texts(3, inputs.missing()).texts(4, inputs.invalid());
     }
 
-    public static InstanceStart instanceStart(ByteReader in) {
-        InstanceStart start = new InstanceStart(in.i64(), build(in), in.string(), in.natural(), in.natural(), in.natural(),
-                constant(OUTCOMES, in), null, in.tagged("origin", ApplicationCodec::origin));
-        if (start.node().length() > ApplicationBuild.TEXT_MAX) {
-            throw new MalformedException("a node with a long name");
-        }
-        return start;
-    }
-
-    public static void writeInputs(ByteWriter out, List<InstanceStart> starts) {
-        starts.forEach(start -> out.optional(start.inputs(), (to, it) -> to.i64(it.fromRevision())
-                .all(it.changed(), ByteWriter::string).all(it.missing(), ByteWriter::string)));
-        starts.forEach(it -> out.all(it.inputs() == null ? List.<String> of() : it.inputs().invalid(), ByteWriter::string));
-    }
-
-    public static void readInputs(ByteReader in, List<InstanceStart> into) {
-        if (in.hasMore()) {
-            into.replaceAll(it -> it.withInputs(in.optional(BuildCodec::inputs)));
-        }
-        if (in.hasMore()) {
-            into.replaceAll(it -> withInvalid(it, in.all(4, ByteReader::string)));
-        }
-    }
-
-    private static StartInputs inputs(ByteReader in) {
-        StartInputs inputs = new StartInputs(in.natural(), in.all(4, ByteReader::string), in.all(4, ByteReader::string));
+    private static StartInputs inputs(FieldReader in) {
+        StartInputs inputs = new StartInputs(in.natural(1), in.texts(2), in.texts(3), StartInputs.fitting(in.texts(4)));
         if (!inputs.isWithinLimit()) {
             throw new MalformedException("a start with too many names");
         }
         return inputs;
     }
 
-    private static InstanceStart withInvalid(InstanceStart start, List<String> names) {
-        return start.inputs() == null ? start : start.withInputs(start.inputs().withInvalid(names));
+    public static void write(FieldWriter out, BuildInstances instances) {
+        out.number(1, instances.count()).number(2, instances.lowestRevision())
+                .record(3, instances.outdated(), BuildCodec::write).texts(4, instances.outdatedNodes())
+                .records(5, instances.failed().entrySet(),
+                        (to, it) -> to.record(1, it.getKey(), ApplicationCodec::write).number(2, it.getValue()))
+                .records(6, instances.rejectedNames().entrySet(),
+                        (to, it) -> to.record(1, it.getKey(), ApplicationCodec::write).texts(2, it.getValue()))
+                .records(7, instances.startupValues().entrySet(), ApplicationCodec::writeTextEntry)
+                .records(8, instances.credentials().entrySet(), BuildCodec::writeCount).texts(9, instances.warnings())
+                .number(10, instances.notReady());
     }
 
-    public static void writeCensus(ByteWriter out, SortedMap<ApplicationBuild, BuildInstances> census) {
-        writeMap(out, census, ApplicationCodec::write, BuildCodec::write);
-        for (BuildInstances instances : census.values()) {
-            writeMap(out, instances.rejectedNames(), ApplicationCodec::write, ApplicationCodec::writeTexts);
-            writeMap(out, instances.startupValues(), ByteWriter::string, ByteWriter::string);
-        }
-        census.values().forEach(it -> out.all(it.warnings(), ByteWriter::string));
-        census.values().forEach(it -> writeMap(out, it.credentials(), ByteWriter::string, ByteWriter::i64));
-    }
-
-    public static SortedMap<ApplicationBuild, BuildInstances> census(ByteReader in) {
-        SortedMap<ApplicationBuild, BuildInstances> builds = map(in, ApplicationCodec::build, BuildCodec::instances);
-        if (in.hasMore()) {
-            builds.replaceAll((_, it) -> it.with(map(in, ApplicationCodec::failedReader, ApplicationCodec::texts),
-                    map(in, ApplicationCodec::text, ApplicationCodec::text)));
-        }
-        if (in.hasMore()) {
-            builds.replaceAll((_, it) -> it.withWarnings(firstTexts(in)));
-        }
-        if (in.hasMore()) {
-            builds.replaceAll((_, it) -> it.withCredentials(map(in, ByteReader::string, ByteReader::natural)));
-        }
-        return builds;
-    }
-
-    private static void write(ByteWriter out, BuildInstances instances) {
-        out.i64(instances.count()).i64(instances.lowestRevision()).field(instances.outdated(), BuildCodec::write)
-                .all(instances.outdatedNodes(), ByteWriter::string);
-        writeMap(out, instances.failed(), ApplicationCodec::write, ByteWriter::i64);
-        out.tagged("notReady", instances.notReady(), 0L, ByteWriter::i64);
-    }
-
-    private static BuildInstances instances(ByteReader in) {
-        return new BuildInstances(in.natural(), in.natural(), outdated(in), texts(in),
-                map(in, ApplicationCodec::failedReader, ByteReader::natural), in.tagged("notReady", 0L, ByteReader::natural));
+    public static BuildInstances instances(FieldReader in) {
+        return new BuildInstances(in.natural(1), in.natural(2), in.record(3, BuildCodec::outdated), texts(in, 4),
+                in.map(5, entry -> entry.record(1, ApplicationCodec::failedReader), entry -> entry.natural(2)),
+                in.map(6, entry -> entry.record(1, ApplicationCodec::failedReader), entry -> texts(entry, 2)),
+                shortTextMap(in, 7), counts(in, 8), texts(in, 9), in.natural(10));
     }
 }

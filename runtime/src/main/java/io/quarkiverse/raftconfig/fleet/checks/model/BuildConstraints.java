@@ -47,7 +47,7 @@ public record BuildConstraints(SortedMap<String, String> held, SortedSet<Integer
         this(held, keys, used, overrides, null);
     }
 
-    BuildConstraints with(UsedNames names, OverriddenNames overridden) {
+    public BuildConstraints with(UsedNames names, OverriddenNames overridden) {
         return new BuildConstraints(held, keys, names, overridden, login);
     }
 

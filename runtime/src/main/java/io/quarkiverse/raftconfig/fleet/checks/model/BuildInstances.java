@@ -42,7 +42,7 @@ public record BuildInstances(long count, long lowestRevision, OutdatedInstances 
         warnings = first(warnings);
     }
 
-    BuildInstances(long count, long lowestRevision, OutdatedInstances outdated, List<String> outdatedNodes,
+    private BuildInstances(long count, long lowestRevision, OutdatedInstances outdated, List<String> outdatedNodes,
             SortedMap<FailedReader, Long> failed, long notReady) {
         this(count, lowestRevision, outdated, outdatedNodes, failed, Collections.emptySortedMap(), Collections.emptySortedMap(),
                 Collections.emptySortedMap(), List.of(), notReady);

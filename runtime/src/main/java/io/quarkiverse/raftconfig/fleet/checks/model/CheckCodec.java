@@ -1,17 +1,16 @@
 package io.quarkiverse.raftconfig.fleet.checks.model;
 
-import static io.quarkiverse.raftconfig.fleet.checks.model.ApplicationCodec.constant;
-import static io.quarkiverse.raftconfig.fleet.checks.model.ApplicationCodec.failedReader;
-import static io.quarkiverse.raftconfig.fleet.checks.model.ApplicationCodec.firstTexts;
-import static io.quarkiverse.raftconfig.fleet.checks.model.ApplicationCodec.map;
+import static io.quarkiverse.raftconfig.fleet.checks.model.ApplicationCodec.byBuild;
+import static io.quarkiverse.raftconfig.fleet.checks.model.ApplicationCodec.first;
+import static io.quarkiverse.raftconfig.fleet.checks.model.ApplicationCodec.optionalText;
+import static io.quarkiverse.raftconfig.fleet.checks.model.ApplicationCodec.shortTextMap;
 import static io.quarkiverse.raftconfig.fleet.checks.model.ApplicationCodec.text;
+import static io.quarkiverse.raftconfig.fleet.checks.model.ApplicationCodec.textMap;
 import static io.quarkiverse.raftconfig.fleet.checks.model.ApplicationCodec.texts;
-import static io.quarkiverse.raftconfig.fleet.checks.model.ApplicationCodec.writeMap;
+import static io.quarkiverse.raftconfig.fleet.checks.model.ApplicationCodec.withBuild;
 
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
-import java.util.Map;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 import org.jspecify.annotations.Nullable;
@@ -19,159 +18,153 @@ import org.jspecify.annotations.Nullable;
 import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.properties.command.Transaction.Change;
 import io.quarkiverse.raftconfig.properties.state.CheckInputs;
-import io.quarkiverse.raftconfig.raft.codec.ByteReader;
-import io.quarkiverse.raftconfig.raft.codec.ByteWriter;
+import io.quarkiverse.raftconfig.raft.codec.FieldReader;
+import io.quarkiverse.raftconfig.raft.codec.FieldWriter;
 
-/** The bytes of what applications are asked and answer, as fields of frames. */
+/** The fields of what applications are asked and answer. */
 public final class CheckCodec {
-    /** By their codes. */
     private static final List<CheckRequest.Topic> TOPICS = List.of(CheckRequest.Topic.SCHEMA, CheckRequest.Topic.USAGE,
             CheckRequest.Topic.TYPES, CheckRequest.Topic.NEXT_START, CheckRequest.Topic.NEW_VALUES,
             CheckRequest.Topic.STANDALONE, CheckRequest.Topic.LOGIN);
-    private static final List<ChangeEffect> EFFECTS = List.of(ChangeEffect.LIVE, ChangeEffect.RESTART, ChangeEffect.UNUSED);
+    private static final List<ChangeEffect> EFFECTS = List.of(ChangeEffect.UNKNOWN, ChangeEffect.LIVE, ChangeEffect.RESTART,
+            ChangeEffect.UNUSED);
+    private static final List<ChangeEffect> DECLARED_EFFECTS = List.of(ChangeEffect.LIVE, ChangeEffect.RESTART,
+            ChangeEffect.UNUSED);
 
     private CheckCodec() {
     }
 
-    public static void write(ByteWriter out, CheckRequest request) {
-        out.u8(TOPICS.indexOf(request.topic())).i64(request.revision()).all(request.changes(), CheckCodec::write)
-                .all(request.otherwise(), CheckCodec::write).all(request.secrets(), ByteWriter::string)
-                .flag(request.isTemporary()).i64(request.proposal());
-        writeMap(out, request.secretValues(), ByteWriter::string, ByteWriter::string);
-        out.tagged("rehearsed", request.isRehearsed(), false, ByteWriter::flag);
+    public static void write(FieldWriter out, CheckRequest request) {
+        out.constant(1, request.topic(), TOPICS).number(2, request.revision()).records(3, request.changes(), CheckCodec::write)
+                .records(4, request.otherwise(), CheckCodec::write).texts(5, request.secrets()).flag(6, request.isTemporary())
+                .number(7, request.proposal()).records(8, request.secretValues().entrySet(), ApplicationCodec::writeTextEntry)
+                .flag(9, request.isRehearsed());
     }
 
     /** Null for a topic of a later version. */
-    public static @Nullable CheckRequest checkRequest(ByteReader in) {
-        int topic = in.u8();
+    public static @Nullable CheckRequest checkRequest(FieldReader in) {
+        int topic = in.count(1);
         return topic >= TOPICS.size() ? null
-                : new CheckRequest(TOPICS.get(topic), in.natural(), in.all(5, CheckCodec::change),
-                        in.all(5, CheckCodec::change), new TreeSet<>(in.all(4, ByteReader::string)), in.flag(), in.natural(),
-                        in.hasMore() ? map(in, ByteReader::string, ByteReader::string) : Collections.emptySortedMap(),
-                        in.tagged("rehearsed", false, ByteReader::flag));
+                : new CheckRequest(TOPICS.get(topic), in.natural(2), in.records(3, CheckCodec::change),
+                        in.records(4, CheckCodec::change), new TreeSet<>(in.texts(5)), in.flag(6), in.natural(7),
+                        textMap(in, 8), in.flag(9));
     }
 
-    private static void write(ByteWriter out, Change change) {
-        out.string(change.name()).optional(change.value(), ByteWriter::string);
+    private static void write(FieldWriter out, Change change) {
+        out.text(1, change.name()).text(2, change.value());
     }
 
-    private static Change change(ByteReader in) {
-        return new Change(in.string(), in.optional(ByteReader::string), Expectation.none());
+    private static Change change(FieldReader in) {
+        return new Change(in.text(1), in.optionalText(2), Expectation.none());
     }
 
-    public static void write(ByteWriter out, CheckResult checkResult) {
-        writeMap(out.flag(checkResult.isComplete()), checkResult.propertyResults(), ByteWriter::string,
-                CheckCodec::write);
+    /** Without the violations, which a failure carries. */
+    public static void write(FieldWriter out, CombinedCheckResults results) {
+        out.texts(1, results.unchecked()).texts(2, results.partlyChecked()).record(3, results.byBuild(),
+                (to, all) -> to.records(1, all.entrySet(), ApplicationCodec.<CheckResult> withBuild(CheckCodec::write)));
     }
 
-    public static CheckResult checkResult(ByteReader in) {
-        return new CheckResult(in.flag(), map(in, ByteReader::string, CheckCodec::propertyResult));
+    public static CombinedCheckResults checkResults(FieldReader in) {
+        return new CombinedCheckResults(in.texts(1), in.texts(2),
+                in.optionalRecord(3, all -> byBuild(all, 1, entry -> entry.record(2, CheckCodec::checkResult))));
     }
 
-    private static void write(ByteWriter out, PropertyCheckResult propertyResult) {
-        PropertyUsage usage = propertyResult.usage();
-        // An unknown effect has no code. It is sent as unused, without a reason why.
-        boolean isUnknown = usage.effect() == ChangeEffect.UNKNOWN;
-        out.u8(EFFECTS.indexOf(isUnknown ? ChangeEffect.UNUSED : usage.effect())).all(usage.keptBy(), ByteWriter::string)
-                .all(usage.ignoredBy(), ByteWriter::string).optional(usage.didYouMean(), ByteWriter::string)
-                .optional(usage.shadowedBy(), (to, it) -> to.string(it.name()).string(it.source()).i32(it.ordinal()));
-        out.flag(propertyResult.needsRestart()).optional(propertyResult.whyUnknown(), ByteWriter::string)
-                .optional(propertyResult.whyUnused(), ByteWriter::string).flag(propertyResult.isEffective())
-                .all(propertyResult.rejectedBy(), ApplicationCodec::write);
+    /** Without the revision and the profiles of its inputs, which the member that asks knows. */
+    public static void write(FieldWriter out, CheckResult result) {
+        out.flag(1, result.isComplete())
+                .records(2, result.propertyResults().entrySet(),
+                        (to, it) -> to.text(1, it.getKey()).record(2, it.getValue(), CheckCodec::write))
+                .texts(3, result.inputs().values()).texts(4, result.inputs().names()).texts(5, result.logins());
     }
 
-    private static PropertyCheckResult propertyResult(ByteReader in) {
-        PropertyUsage usage = new PropertyUsage(constant(EFFECTS, in), firstTexts(in), firstTexts(in),
-                in.optional(ApplicationCodec::text),
-                in.optional(from -> new PropertyUsage.Shadow(text(from), text(from), from.i32())));
-        PropertyCheckResult result = new PropertyCheckResult(usage, in.flag(), in.optional(ApplicationCodec::text),
-                in.optional(ApplicationCodec::text),
-                in.flag(), in.all(8, ApplicationCodec::failedReader));
+    public static CheckResult checkResult(FieldReader in) {
+        return new CheckResult(in.flag(1),
+                in.map(2, entry -> entry.text(1), entry -> entry.record(2, CheckCodec::propertyResult)),
+                new CheckInputs(0, List.of(), texts(in, 3), texts(in, 4)), texts(in, 5));
+    }
+
+    private static void write(FieldWriter out, PropertyCheckResult result) {
+        out.record(1, result.usage(), CheckCodec::write).flag(2, result.needsRestart()).text(3, result.whyUnknown())
+                .text(4, result.whyUnused()).flag(5, result.isEffective())
+                .records(6, result.rejectedBy(), ApplicationCodec::write).record(7, result.replaced(),
+                        (to, it) -> to.text(1, it.value()).text(2, it.source()).flag(3, it.isOverride()));
+    }
+
+    /** A property counts as unused only with a reason. */
+    private static PropertyCheckResult propertyResult(FieldReader in) {
+        PropertyUsage usage = in.record(1, CheckCodec::usage);
+        PropertyCheckResult result = new PropertyCheckResult(usage, in.flag(2), optionalText(in, 3), optionalText(in, 4),
+                in.flag(5), in.records(6, ApplicationCodec::failedReader),
+                in.optionalRecord(7, from -> new ReplacedValue(from.optionalText(1), text(from, 2), from.flag(3))));
         return usage.isUsed() || result.whyUnused() != null ? result : result.with(usage.with(ChangeEffect.UNKNOWN));
     }
 
-    public static void writeRemaining(ByteWriter out, CheckResult checkResult) {
-        writeMap(out, checkResult.remaining(), ByteWriter::string, (to, elements) -> to.all(elements, ByteWriter::string));
+    private static void write(FieldWriter out, PropertyUsage usage) {
+        out.constant(1, usage.effect(), EFFECTS).texts(2, usage.keptBy()).texts(3, usage.ignoredBy())
+                .text(4, usage.didYouMean())
+                .record(5, usage.shadowedBy(), (to, it) -> to.text(1, it.name()).text(2, it.source()).number(3, it.ordinal()))
+                .texts(6, usage.remaining());
     }
 
-    public static CheckResult withRemaining(ByteReader in, CheckResult checkResult) {
-        return checkResult.withRemaining(map(in, ByteReader::string, ApplicationCodec::firstTexts));
+    private static PropertyUsage usage(FieldReader in) {
+        return new PropertyUsage(in.constant(1, EFFECTS), first(texts(in, 2)), first(texts(in, 3)), optionalText(in, 4),
+                in.optionalRecord(5, from -> new PropertyUsage.Shadow(text(from, 1), text(from, 2), (int) from.number(3))),
+                first(texts(in, 6)));
     }
 
-    public static void writeReplaced(ByteWriter out, CheckResult checkResult) {
-        writeMap(out, checkResult.replaced(), ByteWriter::string,
-                (to, it) -> to.optional(it.value(), ByteWriter::string).string(it.source()).flag(it.isOverride()));
+    public static void write(FieldWriter out, SchemaDescription description) {
+        out.records(1, description.declarations(), CheckCodec::write)
+                .records(2, description.mappings(), (to, it) -> to.text(1, it.prefix()).text(2, it.declaredBy()))
+                .record(3, description.deployed(), (to, all) -> to.records(1, all, CheckCodec::write))
+                .record(4, description.live(), (to, all) -> to.texts(1, all));
     }
 
-    public static CheckResult withReplaced(ByteReader in, CheckResult checkResult) {
-        return checkResult.withReplaced(map(in, ByteReader::string,
-                from -> new ReplacedValue(from.optional(ByteReader::string), text(from), from.flag())));
+    public static SchemaDescription description(FieldReader in) {
+        return new SchemaDescription(in.records(1, CheckCodec::declared),
+                in.records(2, from -> new SchemaDescription.Mapping(text(from, 1), text(from, 2))),
+                in.optionalRecord(3, all -> all.records(1, CheckCodec::deployed)), in.optionalRecord(4, all -> all.texts(1)));
     }
 
-    /** Without the revision and the profiles, which the member that asks knows. */
-    public static void write(ByteWriter out, CheckInputs inputs) {
-        out.all(inputs.values(), ByteWriter::string).all(inputs.names(), ByteWriter::string);
+    private static void write(FieldWriter out, SchemaDescription.Declared declared) {
+        out.text(1, declared.name()).text(2, declared.type()).text(3, declared.allowed()).flag(4, declared.isOptional())
+                .constant(5, declared.effect(), DECLARED_EFFECTS).text(6, declared.declaredBy()).flag(7, declared.isSecret())
+                .flag(8, declared.isOtherName()).texts(9, declared.constraints()).texts(10, declared.values())
+                .records(11, new TreeMap<>(declared.valueType()).entrySet(), ApplicationCodec::writeTextEntry);
     }
 
-    public static CheckInputs checkInputs(ByteReader in) {
-        return new CheckInputs(0, List.of(), texts(in), texts(in));
+    private static SchemaDescription.Declared declared(FieldReader in) {
+        return new SchemaDescription.Declared(text(in, 1), text(in, 2), text(in, 3), in.flag(4),
+                in.constant(5, DECLARED_EFFECTS), text(in, 6), in.flag(7), in.flag(8), texts(in, 9), texts(in, 10),
+                ReasonCodec.valid(shortTextMap(in, 11)));
     }
 
-    public static void write(ByteWriter out, SchemaDescription description) {
-        out.all(description.declarations(),
-                (to, it) -> to.string(it.name()).string(it.type()).string(it.allowed()).flag(it.isOptional())
-                        .u8(EFFECTS.indexOf(it.effect())).string(it.declaredBy()).flag(it.isSecret()).flag(it.isOtherName())
-                        .all(it.constraints(), ByteWriter::string).all(it.values(), ByteWriter::string));
-        out.all(description.mappings(), (to, it) -> to.string(it.prefix()).string(it.declaredBy()));
+    private static void write(FieldWriter out, SchemaDescription.Deployed deployed) {
+        out.text(1, deployed.name()).text(2, deployed.value()).text(3, deployed.source()).number(4, deployed.ordinal());
     }
 
-    public static SchemaDescription description(ByteReader in) {
-        return new SchemaDescription(in.all(28, CheckCodec::declared),
-                in.all(8, from -> new SchemaDescription.Mapping(text(from), text(from))));
+    private static SchemaDescription.Deployed deployed(FieldReader in) {
+        return new SchemaDescription.Deployed(text(in, 1), in.optionalText(2), text(in, 3), (int) in.number(4));
     }
 
-    private static SchemaDescription.Declared declared(ByteReader in) {
-        return new SchemaDescription.Declared(text(in), text(in), text(in), in.flag(), constant(EFFECTS, in), text(in),
-                in.flag(), in.flag(), in.all(4, ApplicationCodec::text), in.all(4, ApplicationCodec::text), Map.of());
+    public static void write(FieldWriter out, StandaloneValues values) {
+        out.text(1, values.profile()).number(2, values.ordinal())
+                .records(3, values.stored().entrySet(), ApplicationCodec::writeTextEntry)
+                .records(4, values.variables().entrySet(), ApplicationCodec::writeTextEntry)
+                .records(5, values.settings().entrySet(), ApplicationCodec::writeTextEntry)
+                .records(6, values.differences().entrySet(), ApplicationCodec::writeTextEntry);
     }
 
-    public static void write(ByteWriter out, SchemaDescription.Deployed deployed) {
-        out.string(deployed.name()).optional(deployed.value(), ByteWriter::string).string(deployed.source())
-                .i32(deployed.ordinal());
+    public static StandaloneValues standalone(FieldReader in) {
+        return new StandaloneValues(in.text(1), (int) in.number(2), textMap(in, 3), textMap(in, 4), textMap(in, 5),
+                shortTextMap(in, 6));
     }
 
-    public static SchemaDescription.Deployed deployed(ByteReader in) {
-        return new SchemaDescription.Deployed(text(in), in.optional(ByteReader::string), text(in), in.i32());
+    public static void write(FieldWriter out, StaleReader stale) {
+        out.text(1, stale.node()).text(2, stale.application()).record(3, stale.failed(), ApplicationCodec::write)
+                .texts(4, stale.names());
     }
 
-    public static void writeValueTypes(ByteWriter out, SchemaDescription description) {
-        description.declarations().forEach(it -> ReasonCodec.writeArguments(out, it.valueType()));
-    }
-
-    public static SchemaDescription withValueTypes(ByteReader in, SchemaDescription description) {
-        List<SchemaDescription.Declared> declarations = new ArrayList<>();
-        description.declarations().forEach(it -> declarations.add(it.with(ReasonCodec.readArguments(in))));
-        return new SchemaDescription(declarations, description.mappings(), description.deployed(), description.live());
-    }
-
-    public static void write(ByteWriter out, StandaloneValues values) {
-        out.string(values.profile()).i32(values.ordinal());
-        List.of(values.stored(), values.variables(), values.settings(), values.differences())
-                .forEach(it -> writeMap(out, it, ByteWriter::string, ByteWriter::string));
-    }
-
-    public static StandaloneValues standalone(ByteReader in) {
-        return new StandaloneValues(in.string(), in.i32(), map(in, ByteReader::string, ByteReader::string),
-                map(in, ByteReader::string, ByteReader::string), map(in, ByteReader::string, ByteReader::string),
-                map(in, ApplicationCodec::text, ApplicationCodec::text));
-    }
-
-    public static void write(ByteWriter out, StaleReader stale) {
-        out.string(stale.node()).string(stale.application()).field(stale.failed(), ApplicationCodec::write)
-                .all(stale.names(), ByteWriter::string);
-    }
-
-    public static StaleReader staleReader(ByteReader in) {
-        return new StaleReader(text(in), text(in), failedReader(in), firstTexts(in));
+    public static StaleReader staleReader(FieldReader in) {
+        return new StaleReader(text(in, 1), text(in, 2), in.record(3, ApplicationCodec::failedReader), texts(in, 4));
     }
 }

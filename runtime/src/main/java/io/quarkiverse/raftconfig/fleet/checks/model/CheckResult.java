@@ -2,7 +2,6 @@ package io.quarkiverse.raftconfig.fleet.checks.model;
 
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -38,32 +37,11 @@ public record CheckResult(boolean isComplete, SortedMap<String, PropertyCheckRes
         return new CheckResult(isComplete, propertyResults, read, logins);
     }
 
-    /** By name, the {@link PropertyUsage#remaining} elements, if there are any. */
-    public SortedMap<String, List<String>> remaining() {
-        SortedMap<String, List<String>> remaining = new TreeMap<>();
-        propertyResults.forEach((name, propertyResult) -> remaining.put(name, propertyResult.usage().remaining()));
-        remaining.values().removeIf(List::isEmpty);
-        return remaining;
-    }
-
-    CheckResult withRemaining(Map<String, List<String>> remaining) {
-        SortedMap<String, PropertyCheckResult> all = new TreeMap<>(propertyResults);
-        remaining.forEach((name, elements) -> all.computeIfPresent(name,
-                (same, propertyResult) -> propertyResult.with(propertyResult.usage().withRemaining(elements))));
-        return new CheckResult(isComplete, all, inputs, logins);
-    }
-
     /** By name, the {@link PropertyCheckResult#replaced} values. */
     public SortedMap<String, ReplacedValue> replaced() {
         SortedMap<String, ReplacedValue> replaced = new TreeMap<>();
         propertyResults.forEach((name, propertyResult) -> replaced.compute(name, (same, none) -> propertyResult.replaced()));
         return replaced;
-    }
-
-    CheckResult withReplaced(Map<String, ReplacedValue> replaced) {
-        SortedMap<String, PropertyCheckResult> all = new TreeMap<>(propertyResults);
-        all.replaceAll((name, propertyResult) -> propertyResult.replacing(replaced.get(name)));
-        return new CheckResult(isComplete, all, inputs, logins);
     }
 
     /** For a follower, which does not learn what other applications declare. */

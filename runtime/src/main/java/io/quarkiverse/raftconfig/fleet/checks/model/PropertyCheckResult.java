@@ -31,7 +31,7 @@ public record PropertyCheckResult(PropertyUsage usage, boolean needsRestart, @Nu
         return new PropertyCheckResult(usage, needsRestart, whyUnknown, whyUnused, isEffective, rejectedBy, value);
     }
 
-    PropertyCheckResult with(PropertyUsage other) {
+    public PropertyCheckResult with(PropertyUsage other) {
         return new PropertyCheckResult(other, needsRestart, whyUnknown, whyUnused, isEffective, rejectedBy, replaced);
     }
 

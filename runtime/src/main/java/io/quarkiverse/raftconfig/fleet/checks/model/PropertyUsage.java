@@ -50,7 +50,7 @@ public record PropertyUsage(ChangeEffect effect, List<String> keptBy, List<Strin
         return effect == ChangeEffect.LIVE || effect == ChangeEffect.RESTART;
     }
 
-    PropertyUsage with(ChangeEffect other) {
+    public PropertyUsage with(ChangeEffect other) {
         return new PropertyUsage(other, keptBy, ignoredBy, didYouMean, shadowedBy, remaining);
     }
 

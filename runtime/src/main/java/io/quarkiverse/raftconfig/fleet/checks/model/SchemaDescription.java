@@ -44,7 +44,7 @@ public record SchemaDescription(List<Declared> declarations, List<Mapping> mappi
     public record Declared(String name, String type, String allowed, boolean isOptional, ChangeEffect effect, String declaredBy,
             boolean isSecret, boolean isOtherName, List<String> constraints, List<String> values,
             Map<String, String> valueType) {
-        Declared with(Map<String, String> otherValueType) {
+        public Declared with(Map<String, String> otherValueType) {
             return new Declared(name, type, allowed, isOptional, effect, declaredBy, isSecret, isOtherName, constraints, values,
                     otherValueType);
         }

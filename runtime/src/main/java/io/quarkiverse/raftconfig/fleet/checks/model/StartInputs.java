@@ -32,7 +32,7 @@ public record StartInputs(long fromRevision, List<String> changed, List<String> 
     }
 
     /** Whether all lists are within {@link #CHARACTERS_MAX}. */
-    boolean isWithinLimit() {
+    public boolean isWithinLimit() {
         return Stream.of(changed, missing, invalid).allMatch(names -> fitting(names).size() == names.size());
     }
 

@@ -47,7 +47,7 @@ public final class UsedNames {
         return plain + "\0map";
     }
 
-    static UsedNames ofChecksums(IntStream checksums) {
+    public static UsedNames ofChecksums(IntStream checksums) {
         int[] sorted = checksums.distinct().limit(CHECKSUMS_MAX + 1L).sorted().toArray();
         return sorted.length > CHECKSUMS_MAX || Arrays.binarySearch(sorted, ANY.checksums[0]) >= 0 ? ANY
                 : new UsedNames(sorted);
@@ -91,7 +91,7 @@ public final class UsedNames {
                 : ofChecksums(IntStream.concat(Arrays.stream(checksums), Arrays.stream(other.checksums)));
     }
 
-    List<Integer> checksums() {
+    public List<Integer> checksums() {
         return Arrays.stream(checksums).boxed().toList();
     }
 

@@ -1,56 +1,20 @@
 package io.quarkiverse.raftconfig.fleet.followers.codec;
 
-import java.util.List;
+import java.util.function.BiConsumer;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.fleet.checks.model.ApplicationCodec;
-import io.quarkiverse.raftconfig.fleet.checks.model.BuildCodec;
 import io.quarkiverse.raftconfig.fleet.followers.FeedFrame;
-import io.quarkiverse.raftconfig.fleet.followers.FeedFrame.BackupOffer.Stage;
-import io.quarkiverse.raftconfig.fleet.followers.FeedRequest;
-import io.quarkiverse.raftconfig.fleet.followers.FeedResponse;
 import io.quarkiverse.raftconfig.raft.Bytes;
 import io.quarkiverse.raftconfig.raft.codec.ByteReader;
 import io.quarkiverse.raftconfig.raft.codec.ByteWriter;
+import io.quarkiverse.raftconfig.raft.codec.FieldReader;
+import io.quarkiverse.raftconfig.raft.codec.FieldWriter;
 import io.quarkiverse.raftconfig.raft.codec.MalformedException;
-import io.quarkiverse.raftconfig.raft.codec.Variants;
 
-/** Encodes and decodes a {@link FeedFrame}. A frame type of a later version is decoded as null. */
+/** Encodes and decodes a {@link FeedFrame}: its type, its length, and its numbered fields. */
 public final class FeedFrameCodec {
-    /** By their codes. */
-    private static final List<Stage> STAGES = List.of(Stage.UNREAD, Stage.NONE, Stage.MISSING, Stage.FOUND, Stage.SETTLED);
-
-    private static final Variants<FeedFrame, Integer> FRAMES = new Variants<FeedFrame, Integer>()
-            .add(1, FeedFrame.Follow.class, FollowCodec::write, FollowCodec::follow)
-            .add(2, FeedFrame.Resume.class, FollowCodec::write, FollowCodec::resume)
-            .add(3, FeedFrame.Report.class, (out, it) -> out.i64(it.followers()).i64(it.lowestRevision()),
-                    in -> new FeedFrame.Report(in.natural(), in.natural()))
-            .add(4, FeedFrame.Ask.class, RequestCodec::write, RequestCodec::ask)
-            .add(5, FeedFrame.Alive.class, FollowCodec::write, FollowCodec::alive)
-            .add(6, FeedFrame.Refer.class, (out, it) -> out.all(it.addresses(), ByteWriter::string),
-                    in -> new FeedFrame.Refer(in.all(4, ByteReader::string)))
-            .add(7, FeedFrame.Part.class, (out, it) -> out.flag(it.last()).bytes(it.bytes()),
-                    in -> new FeedFrame.Part(in.flag(), in.bytes()))
-            .add(8, FeedFrame.Answer.class, ResponseCodec::write, ResponseCodec::answer)
-            .add(9, FeedFrame.Builds.class, ReportCodec::write, ReportCodec::builds)
-            .add(10, FeedFrame.Try.class, TrialCodec::write, TrialCodec::request)
-            .add(11, FeedFrame.Tried.class, TrialCodec::write, TrialCodec::answer)
-            .add(12, FeedFrame.Pending.class, (out, it) -> BuildCodec.write(out, it.outdated()),
-                    in -> new FeedFrame.Pending(BuildCodec.outdated(in)))
-            .add(13, FeedFrame.Census.class, ReportCodec::write, ReportCodec::census)
-            .add(14, FeedFrame.Rejected.class, (_, _) -> {
-            }, _ -> new FeedFrame.Rejected())
-            .add(15, FeedFrame.Starts.class, ReportCodec::write, ReportCodec::starts)
-            .add(16, FeedFrame.Skip.class, FollowCodec::write, FollowCodec::skip)
-            .add(17, FeedFrame.BackupOffer.class,
-                    (out, it) -> out.u8(STAGES.indexOf(it.stage())).string(it.cluster()).i64(it.revision())
-                            .i64(it.takenAtMillis()),
-                    in -> new FeedFrame.BackupOffer(ApplicationCodec.constant(STAGES, in), in.string(), in.natural(),
-                            in.i64()))
-            .add(18, FeedFrame.Logins.class,
-                    (out, it) -> ApplicationCodec.writeMap(out, it.byDeployment(), ByteWriter::string, BuildCodec::write),
-                    in -> new FeedFrame.Logins(ApplicationCodec.map(in, ByteReader::string, BuildCodec::knownLogin)));
+    private static final int VERSION = 1;
 
     private FeedFrameCodec() {
     }
@@ -72,27 +36,70 @@ public final class FeedFrameCodec {
     }
 
     static void write(ByteWriter out, FeedFrame frame) {
-        FRAMES.writeMessage(out, version(frame), frame);
+        switch (frame) {
+            case FeedFrame.Follow it -> write(out, 33, it, FollowCodec::write);
+            case FeedFrame.Resume it -> write(out, 34, it, FollowCodec::write);
+            case FeedFrame.Report it -> write(out, 35, it, ReportCodec::write);
+            case FeedFrame.Ask it -> write(out, 36, it, RequestCodec::write);
+            case FeedFrame.Alive it -> write(out, 37, it, FollowCodec::write);
+            case FeedFrame.Refer it -> write(out, 38, it, (to, refer) -> to.texts(1, refer.addresses()));
+            case FeedFrame.Part it -> write(out, 39, it, (to, part) -> to.flag(1, part.last()).bytes(2, part.bytes()));
+            case FeedFrame.Answer it -> write(out, 40, it, ResponseCodec::write);
+            case FeedFrame.Builds it -> write(out, 41, it, ReportCodec::write);
+            case FeedFrame.Try it -> write(out, 42, it, TrialCodec::write);
+            case FeedFrame.Tried it -> write(out, 43, it, TrialCodec::write);
+            case FeedFrame.Pending it -> write(out, 44, it, ReportCodec::write);
+            case FeedFrame.Census it -> write(out, 45, it, ReportCodec::write);
+            case FeedFrame.Rejected it -> write(out, 46, it, (_, _) -> {
+            });
+            case FeedFrame.Starts it -> write(out, 47, it, ReportCodec::write);
+            case FeedFrame.Skip it -> write(out, 48, it, FollowCodec::write);
+            case FeedFrame.BackupOffer it -> write(out, 49, it, ReportCodec::write);
+            case FeedFrame.Logins it -> write(out, 50, it, ReportCodec::write);
+        }
     }
 
-    /** @throws MalformedException if the bytes are anything else than one frame */
+    private static <T> void write(ByteWriter out, int type, T frame, BiConsumer<FieldWriter, T> writer) {
+        int start = out.u8(VERSION).u8(type).i32(0).size();
+        writer.accept(new FieldWriter(out), frame);
+        out.i32At(start - Integer.BYTES, out.size() - start);
+    }
+
+    /**
+     * Null for a frame, a request or a response of an unknown type.
+     *
+     * @throws MalformedException if the bytes are anything else than one frame
+     */
     static @Nullable FeedFrame read(ByteReader in) {
-        FeedFrame frame = FRAMES.readMessage(in, version -> version);
-        in.end();
-        return frame;
+        int version = in.u8();
+        int type = in.u8();
+        if (in.i32() != in.remaining()) {
+            throw new MalformedException("a frame with a wrong length");
+        }
+        return version == VERSION ? read(type, new FieldReader(in)) : null;
     }
 
-    /** The previous release learns only from the version that these frames lack a field. So they have no tagged fields. */
-    private static int version(FeedFrame frame) {
-        return switch (frame) {
-            case FeedFrame.Ask(_, _, FeedRequest.Read read) when read.command() == null -> 1;
-            case FeedFrame.Ask(_, _, FeedRequest.Check check) when check.checkRequest() == null -> 1;
-            case FeedFrame.Answer(_, FeedResponse.Written written) when written.checkResults().byBuild() == null -> 2;
-            case FeedFrame.Answer(_, FeedResponse.ReadAt read) when read.checkResults().byBuild() == null -> 2;
-            case FeedFrame.Try request when request.about() == null -> 1;
-            // Followers that are too old can read these too, so they answer, and show their version.
-            case FeedFrame.Alive first when first.intervalMillis() == 0 -> first.leadership() == null ? 2 : 3;
-            default -> Variants.COMPLETE;
+    private static @Nullable FeedFrame read(int type, FieldReader in) {
+        return switch (type) {
+            case 33 -> FollowCodec.follow(in);
+            case 34 -> FollowCodec.resume(in);
+            case 35 -> ReportCodec.report(in);
+            case 36 -> RequestCodec.ask(in);
+            case 37 -> FollowCodec.alive(in);
+            case 38 -> new FeedFrame.Refer(in.texts(1));
+            case 39 -> new FeedFrame.Part(in.flag(1), in.bytes(2));
+            case 40 -> ResponseCodec.answer(in);
+            case 41 -> ReportCodec.builds(in);
+            case 42 -> TrialCodec.request(in);
+            case 43 -> TrialCodec.answer(in);
+            case 44 -> ReportCodec.pending(in);
+            case 45 -> ReportCodec.census(in);
+            case 46 -> new FeedFrame.Rejected();
+            case 47 -> ReportCodec.starts(in);
+            case 48 -> FollowCodec.skip(in);
+            case 49 -> ReportCodec.backupOffer(in);
+            case 50 -> ReportCodec.logins(in);
+            default -> null;
         };
     }
 }

@@ -2,100 +2,78 @@ package io.quarkiverse.raftconfig.fleet.followers.codec;
 
 import io.quarkiverse.raftconfig.fleet.followers.FeedFrame;
 import io.quarkiverse.raftconfig.fleet.followers.ResumePoint;
-import io.quarkiverse.raftconfig.raft.Bytes;
 import io.quarkiverse.raftconfig.raft.ClusterId;
 import io.quarkiverse.raftconfig.raft.Leadership;
-import io.quarkiverse.raftconfig.raft.codec.ByteReader;
-import io.quarkiverse.raftconfig.raft.codec.ByteWriter;
-import io.quarkiverse.raftconfig.raft.codec.FieldCodec;
+import io.quarkiverse.raftconfig.raft.NodeId;
+import io.quarkiverse.raftconfig.raft.codec.FieldReader;
+import io.quarkiverse.raftconfig.raft.codec.FieldWriter;
+import io.quarkiverse.raftconfig.raft.codec.MalformedException;
 
 /** The frames that begin a link, and the signs of life. */
 final class FollowCodec {
-    /** The lowest versions of these frames that the previous release sends. */
-    private static final int OLDEST_RESUME = 4;
-    private static final int OLDEST_ALIVE = 2;
-    /** From this version on, a sign of life has its interval. */
-    private static final int WITH_INTERVAL = 4;
-
     private FollowCodec() {
     }
 
-    static void write(ByteWriter out, FeedFrame.Follow follow) {
-        out.i64(follow.follower()).optional(follow.address(), ByteWriter::string).flag(follow.servesHolders());
+    static void write(FieldWriter out, FeedFrame.Follow follow) {
+        out.number(1, follow.follower()).text(2, follow.address()).flag(3, follow.servesHolders());
     }
 
-    static FeedFrame.Follow follow(ByteReader in) {
-        return new FeedFrame.Follow(in.i64(), in.optional(ByteReader::string), in.hasMore() && in.flag());
+    static FeedFrame.Follow follow(FieldReader in) {
+        return new FeedFrame.Follow(in.number(1), in.optionalText(2), in.flag(3));
     }
 
-    static void write(ByteWriter out, FeedFrame.Resume resume) {
-        out.field(resume.cluster(), FieldCodec::writeClusterId)
-                .optional(resume.known(), (to, it) -> to.i64(it.revision()).i64(it.hash()).i64(it.newestKey()))
-                .flag(true).flag(resume.skipsAhead());
+    static void write(FieldWriter out, FeedFrame.Resume resume) {
+        out.record(1, resume.cluster(), FollowCodec::write)
+                .record(2, resume.known(),
+                        (to, it) -> to.number(1, it.revision()).number(2, it.hash()).number(3, it.newestKey()))
+                .flag(3, resume.skipsAhead());
     }
 
-    static FeedFrame.Resume resume(ByteReader in, int version) {
-        if (version < OLDEST_RESUME) {
-            throw new OutdatedNodeException();
+    static FeedFrame.Resume resume(FieldReader in) {
+        return new FeedFrame.Resume(in.record(1, FollowCodec::cluster),
+                in.optionalRecord(2, from -> new ResumePoint(from.natural(1), from.number(2), from.natural(3))), in.flag(3));
+    }
+
+    static void write(FieldWriter out, FeedFrame.Alive alive) {
+        out.record(1, alive.cluster(), FollowCodec::write).number(2, alive.revision()).number(3, alive.hash())
+                .number(4, alive.lastApplied()).number(5, alive.ageMillis())
+                .records(6, alive.path(), (to, process) -> to.number(1, process))
+                .records(7, alive.formerClusters(), FollowCodec::write).record(8, alive.leadership(), FollowCodec::write)
+                .number(9, alive.intervalMillis());
+    }
+
+    static FeedFrame.Alive alive(FieldReader in) {
+        return new FeedFrame.Alive(in.record(1, FollowCodec::cluster), in.natural(2), in.number(3), in.natural(4),
+                in.natural(5), in.records(6, process -> process.number(1)), in.records(7, FollowCodec::cluster),
+                in.optionalRecord(8, FollowCodec::leadership), in.count(9));
+    }
+
+    static void write(FieldWriter out, FeedFrame.Skip skip) {
+        out.bytes(1, skip.step()).record(2, skip.alive(), FollowCodec::write);
+    }
+
+    static FeedFrame.Skip skip(FieldReader in) {
+        return new FeedFrame.Skip(in.bytes(1), in.record(2, FollowCodec::alive));
+    }
+
+    static void write(FieldWriter out, ClusterId cluster) {
+        out.number(1, cluster.high()).number(2, cluster.low());
+    }
+
+    static ClusterId cluster(FieldReader in) {
+        return new ClusterId(in.number(1), in.number(2));
+    }
+
+    private static void write(FieldWriter out, Leadership leadership) {
+        out.text(1, leadership.leader() == null ? null : leadership.leader().value()).number(2, leadership.term())
+                .number(3, leadership.voters()).number(4, leadership.reachableVoters());
+    }
+
+    private static Leadership leadership(FieldReader in) {
+        String leader = in.optionalText(1);
+        if (leader != null && !NodeId.isValid(leader)) {
+            throw new MalformedException("a node id that is not valid");
         }
-        ClusterId cluster = FieldCodec.readClusterId(in);
-        ResumePoint known = in.optional(from -> new ResumePoint(from.natural(), from.i64(), from.natural()));
-        // It is always set.
-        in.flag();
-        return new FeedFrame.Resume(cluster, known, in.flag());
-    }
-
-    static void write(ByteWriter out, FeedFrame.Alive alive) {
-        writeState(out, alive);
-        if (alive.intervalMillis() > 0) {
-            out.i32((int) alive.intervalMillis()).optional(alive.leadership(), FollowCodec::write);
-        } else if (alive.leadership() != null) {
-            write(out, alive.leadership());
-        }
-    }
-
-    static FeedFrame.Alive alive(ByteReader in, int version) {
-        if (version < OLDEST_ALIVE) {
-            throw new OutdatedNodeException();
-        }
-        FeedFrame.Alive alive = state(in);
-        return version < WITH_INTERVAL ? alive.after(0, in.hasMore() ? leadership(in) : null)
-                : alive.after(in.count(0), in.optional(FollowCodec::leadership));
-    }
-
-    static void write(ByteWriter out, FeedFrame.Skip skip) {
-        out.bytes(skip.step()).field(skip.alive(), FollowCodec::writeState).i32((int) skip.alive().intervalMillis());
-    }
-
-    static FeedFrame.Skip skip(ByteReader in) {
-        Bytes step = in.bytes();
-        FeedFrame.Alive alive = state(in);
-        if (!in.hasMore()) {
-            throw new OutdatedNodeException();
-        }
-        return new FeedFrame.Skip(step, alive.after(in.count(0), null));
-    }
-
-    private static void writeState(ByteWriter out, FeedFrame.Alive alive) {
-        out.field(alive.cluster(), FieldCodec::writeClusterId).i64(alive.revision()).i64(alive.hash()).i64(alive.lastApplied())
-                .i64(alive.ageMillis()).all(alive.path(), ByteWriter::i64)
-                .all(alive.formerClusters(), FieldCodec::writeClusterId).flag(true);
-    }
-
-    private static FeedFrame.Alive state(ByteReader in) {
-        FeedFrame.Alive alive = new FeedFrame.Alive(FieldCodec.readClusterId(in), in.natural(), in.i64(), in.natural(),
-                in.natural(), in.all(8, ByteReader::i64), in.all(16, FieldCodec::readClusterId));
-        // It is always set.
-        in.flag();
-        return alive;
-    }
-
-    private static void write(ByteWriter out, Leadership leadership) {
-        out.optional(leadership.leader(), FieldCodec::writeNodeId).i64(leadership.term()).i32(leadership.voters())
-                .i32(leadership.reachableVoters());
-    }
-
-    private static Leadership leadership(ByteReader in) {
-        return new Leadership(in.optional(FieldCodec::readNodeId), in.natural(), in.count(0), in.count(0));
+        return new Leadership(leader == null ? null : new NodeId(leader), in.natural(2), in.count(3), in.count(4));
     }
 }

@@ -3,6 +3,7 @@ package io.quarkiverse.raftconfig.fleet.followers.codec;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.BiConsumer;
 
 import org.jspecify.annotations.Nullable;
 
@@ -16,7 +17,7 @@ import io.quarkiverse.raftconfig.raft.codec.MalformedException;
  * Splits the frames of one connection into packets, and reassembles them. Only large writes and their responses need more than
  * one packet.
  */
-public final class FrameFragmenter {
+public class FrameFragmenter {
     public static final int BYTES_MAX = 256 * 1024;
 
     /** More than the largest import. The same as between members. */
@@ -40,10 +41,15 @@ public final class FrameFragmenter {
         this.elementsMax = sender.mayServe() ? Integer.MAX_VALUE : ELEMENTS_OF_INSTANCE_MAX;
     }
 
-    public static List<byte[]> of(FeedFrame frame) {
+    /** The packets to send, in their order. */
+    public List<byte[]> packets(FeedFrame frame) {
+        return packets(frame, FeedFrameCodec::write);
+    }
+
+    protected static List<byte[]> packets(FeedFrame frame, BiConsumer<ByteWriter, FeedFrame> writer) {
         ByteWriter out = new ByteWriter();
         out.u8(0);
-        FeedFrameCodec.write(out, frame);
+        writer.accept(out, frame);
         if (out.size() <= BYTES_MAX) {
             return List.of(out.toArray());
         }
@@ -71,7 +77,7 @@ public final class FrameFragmenter {
         ByteReader in = new ByteReader(packet);
         boolean isLast = in.u8() == 0;
         if (isLast && received.size() == 0) {
-            return FeedFrameCodec.read(in.limitedTo(elementsMax));
+            return read(in.limitedTo(elementsMax));
         }
         while (in.remaining() > 0) {
             received.u8(in.u8());
@@ -81,7 +87,11 @@ public final class FrameFragmenter {
         }
         ByteReader whole = new ByteReader(received.array(), 0, received.size()).limitedTo(elementsMax);
         received = new ByteWriter();
-        return FeedFrameCodec.read(whole);
+        return read(whole);
+    }
+
+    protected @Nullable FeedFrame read(ByteReader frame) {
+        return FeedFrameCodec.read(frame);
     }
 
     /** Whether it has the beginning of a frame, and waits for more. */

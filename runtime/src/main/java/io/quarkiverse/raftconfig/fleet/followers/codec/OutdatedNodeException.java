@@ -4,7 +4,7 @@ import io.quarkiverse.raftconfig.raft.codec.MalformedException;
 
 /** A frame shows that its sender is older than the previous release, so this version does not work with it. */
 public final class OutdatedNodeException extends MalformedException {
-    OutdatedNodeException() {
+    public OutdatedNodeException() {
         super("a frame of a version that is too old");
     }
 }

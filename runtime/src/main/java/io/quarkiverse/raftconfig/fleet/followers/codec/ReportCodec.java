@@ -1,69 +1,90 @@
 package io.quarkiverse.raftconfig.fleet.followers.codec;
 
-import java.util.ArrayList;
-import java.util.List;
-import java.util.SortedMap;
-import java.util.stream.Stream;
+import static io.quarkiverse.raftconfig.fleet.checks.model.ApplicationCodec.byBuild;
+import static io.quarkiverse.raftconfig.fleet.checks.model.ApplicationCodec.text;
+import static io.quarkiverse.raftconfig.fleet.checks.model.ApplicationCodec.withBuild;
 
-import io.quarkiverse.raftconfig.fleet.checks.model.ApplicationBuild;
+import java.util.List;
+
 import io.quarkiverse.raftconfig.fleet.checks.model.ApplicationCodec;
 import io.quarkiverse.raftconfig.fleet.checks.model.BuildCodec;
 import io.quarkiverse.raftconfig.fleet.checks.model.BuildConstraints;
-import io.quarkiverse.raftconfig.fleet.checks.model.InstanceStart;
+import io.quarkiverse.raftconfig.fleet.checks.model.BuildInstances;
 import io.quarkiverse.raftconfig.fleet.followers.FeedFrame;
-import io.quarkiverse.raftconfig.raft.codec.ByteReader;
-import io.quarkiverse.raftconfig.raft.codec.ByteWriter;
+import io.quarkiverse.raftconfig.fleet.followers.FeedFrame.BackupOffer.Stage;
+import io.quarkiverse.raftconfig.raft.codec.FieldReader;
+import io.quarkiverse.raftconfig.raft.codec.FieldWriter;
 
-/** The frames with which a node reports about the instances on it and below it. */
+/** The frames with which a node reports about itself, and about the instances below it. */
 final class ReportCodec {
+    private static final List<Stage> STAGES = List.of(Stage.UNREAD, Stage.NONE, Stage.MISSING, Stage.FOUND, Stage.SETTLED);
+
     private ReportCodec() {
     }
 
-    static void write(ByteWriter out, FeedFrame.Builds announced) {
-        out.field(announced.builds(), ApplicationCodec::writeBuilds)
-                .field(announced.buildConstraints(), BuildCodec::writeConstraints)
-                .field(announced.own(), ApplicationCodec::write).optional(announced.everywhere(), ApplicationCodec::writeBuilds)
-                .field(announced.buildConstraints(), BuildCodec::writeOverrides);
+    static void write(FieldWriter out, FeedFrame.Report report) {
+        out.number(1, report.followers()).number(2, report.lowestRevision());
     }
 
-    static FeedFrame.Builds builds(ByteReader in) {
-        List<ApplicationBuild> builds = ApplicationCodec.builds(in);
-        if (!in.hasMore()) {
-            return new FeedFrame.Builds(builds);
-        }
-        SortedMap<ApplicationBuild, BuildConstraints> constraints = BuildCodec.constraints(in);
-        if (!in.hasMore()) {
-            return new FeedFrame.Builds(builds, constraints);
-        }
-        ApplicationBuild own = ApplicationCodec.build(in);
-        List<ApplicationBuild> everywhere = in.optional(ApplicationCodec::builds);
-        if (in.hasMore()) {
-            BuildCodec.readOverrides(in, constraints);
-        }
-        return new FeedFrame.Builds(builds, constraints, own, everywhere);
+    static FeedFrame.Report report(FieldReader in) {
+        return new FeedFrame.Report(in.natural(1), in.natural(2));
     }
 
-    static void write(ByteWriter out, FeedFrame.Census census) {
-        out.field(census.builds(), BuildCodec::writeCensus).tagged("cutOff", census.cutOff().isEmpty() ? null : census.cutOff(),
-                (to, it) -> ApplicationCodec.writeMap(to, it, ByteWriter::i64, ByteWriter::string));
+    static void write(FieldWriter out, FeedFrame.Builds announced) {
+        out.records(1, announced.builds(), ApplicationCodec::write)
+                .records(2, announced.buildConstraints().entrySet(),
+                        ApplicationCodec.<BuildConstraints> withBuild(BuildCodec::write))
+                .record(3, announced.own(), ApplicationCodec::write)
+                .record(4, announced.everywhere(), (to, all) -> to.records(1, all, ApplicationCodec::write));
     }
 
-    static FeedFrame.Census census(ByteReader in) {
-        return new FeedFrame.Census(BuildCodec.census(in), in.tagged("cutOff", FeedFrame.Census.EMPTY.cutOff(),
-                from -> ApplicationCodec.map(from, ByteReader::i64, ApplicationCodec::text)));
+    static FeedFrame.Builds builds(FieldReader in) {
+        return new FeedFrame.Builds(in.records(1, ApplicationCodec::build),
+                byBuild(in, 2, entry -> entry.record(2, BuildCodec::constraints)), in.record(3, ApplicationCodec::build),
+                in.optionalRecord(4, all -> all.records(1, ApplicationCodec::build)));
     }
 
-    static void write(ByteWriter out, FeedFrame.Starts starts) {
-        out.optional(starts.own(), BuildCodec::write).all(starts.others(), BuildCodec::write);
-        BuildCodec.writeInputs(out, Stream.concat(Stream.ofNullable(starts.own()), starts.others().stream()).toList());
+    static void write(FieldWriter out, FeedFrame.Pending pending) {
+        out.record(1, pending.outdated(), BuildCodec::write);
     }
 
-    static FeedFrame.Starts starts(ByteReader in) {
-        boolean hasOwn = in.flag();
-        List<InstanceStart> all = new ArrayList<>(hasOwn ? List.of(BuildCodec.instanceStart(in)) : List.of());
-        all.addAll(in.all(45, BuildCodec::instanceStart));
-        BuildCodec.readInputs(in, all);
-        InstanceStart own = hasOwn ? all.removeFirst() : null;
-        return new FeedFrame.Starts(own, all);
+    static FeedFrame.Pending pending(FieldReader in) {
+        return new FeedFrame.Pending(in.record(1, BuildCodec::outdated));
+    }
+
+    static void write(FieldWriter out, FeedFrame.Census census) {
+        out.records(1, census.builds().entrySet(), ApplicationCodec.<BuildInstances> withBuild(BuildCodec::write))
+                .records(2, census.cutOff().entrySet(), (to, it) -> to.number(1, it.getKey()).text(2, it.getValue()));
+    }
+
+    static FeedFrame.Census census(FieldReader in) {
+        return new FeedFrame.Census(byBuild(in, 1, entry -> entry.record(2, BuildCodec::instances)),
+                in.map(2, entry -> entry.number(1), entry -> text(entry, 2)));
+    }
+
+    static void write(FieldWriter out, FeedFrame.Starts starts) {
+        out.record(1, starts.own(), BuildCodec::write).records(2, starts.others(), BuildCodec::write);
+    }
+
+    static FeedFrame.Starts starts(FieldReader in) {
+        return new FeedFrame.Starts(in.optionalRecord(1, BuildCodec::instanceStart), in.records(2, BuildCodec::instanceStart));
+    }
+
+    static void write(FieldWriter out, FeedFrame.BackupOffer offer) {
+        out.constant(1, offer.stage(), STAGES).text(2, offer.cluster()).number(3, offer.revision())
+                .number(4, offer.takenAtMillis());
+    }
+
+    static FeedFrame.BackupOffer backupOffer(FieldReader in) {
+        return new FeedFrame.BackupOffer(in.constant(1, STAGES), in.text(2), in.natural(3), in.number(4));
+    }
+
+    static void write(FieldWriter out, FeedFrame.Logins logins) {
+        out.records(1, logins.byDeployment().entrySet(),
+                (to, it) -> to.text(1, it.getKey()).record(2, it.getValue(), BuildCodec::write));
+    }
+
+    static FeedFrame.Logins logins(FieldReader in) {
+        return new FeedFrame.Logins(in.map(1, entry -> entry.text(1), entry -> entry.record(2, BuildCodec::knownLogin)));
     }
 }

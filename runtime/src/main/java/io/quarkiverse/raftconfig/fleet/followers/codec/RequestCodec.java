@@ -1,85 +1,60 @@
 package io.quarkiverse.raftconfig.fleet.followers.codec;
 
-import java.util.HexFormat;
+import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.fleet.checks.model.ApplicationBuild;
 import io.quarkiverse.raftconfig.fleet.checks.model.ApplicationCodec;
 import io.quarkiverse.raftconfig.fleet.checks.model.CheckCodec;
 import io.quarkiverse.raftconfig.fleet.followers.FeedFrame;
 import io.quarkiverse.raftconfig.fleet.followers.FeedRequest;
 import io.quarkiverse.raftconfig.fleet.restarts.RestartCodec;
-import io.quarkiverse.raftconfig.raft.Bytes;
-import io.quarkiverse.raftconfig.raft.ClusterId;
-import io.quarkiverse.raftconfig.raft.codec.ByteReader;
-import io.quarkiverse.raftconfig.raft.codec.ByteWriter;
-import io.quarkiverse.raftconfig.raft.codec.FieldCodec;
-import io.quarkiverse.raftconfig.raft.codec.Variants;
+import io.quarkiverse.raftconfig.raft.codec.FieldReader;
+import io.quarkiverse.raftconfig.raft.codec.FieldWriter;
 
 /** The frame {@link FeedFrame.Ask}, with each {@link FeedRequest}. */
 final class RequestCodec {
     private static final long TIMEOUT_MILLIS_MAX = 86_400_000;
-    /** An empty transaction. The previous release checks it in place of a request whose topic it does not know. */
-    private static final Bytes NO_VALUES = Bytes
-            .wrap(HexFormat.of().parseHex("020000ffffffffffffffff7fe8078090fbd3098080800800000000000000"));
-
-    private static final Variants<FeedRequest, Integer> REQUESTS = new Variants<FeedRequest, Integer>()
-            .add(1, FeedRequest.Write.class, RequestCodec::write, RequestCodec::writeRequest)
-            .add(2, FeedRequest.Read.class, RequestCodec::write, RequestCodec::read)
-            .add(3, FeedRequest.Await.class, (out, it) -> out.i64(it.revision()), in -> new FeedRequest.Await(in.natural()))
-            .add(4, FeedRequest.Check.class, RequestCodec::write, RequestCodec::check)
-            .add(5, FeedRequest.RollCall.class,
-                    (out, it) -> out.string(it.application()).i64(it.revision()).all(it.orders(), RestartCodec::write),
-                    in -> new FeedRequest.RollCall(in.string(), in.natural(), in.all(17, RestartCodec::order)));
 
     private RequestCodec() {
     }
 
-    static void write(ByteWriter out, FeedFrame.Ask ask) {
-        out.i64(ask.id()).i64(ask.timeoutMillis()).field(ask.request(), REQUESTS::write);
+    static void write(FieldWriter out, FeedFrame.Ask ask) {
+        out.number(1, ask.id()).number(2, ask.timeoutMillis()).record(3, ask.request(), RequestCodec::writeRequest);
     }
 
-    static FeedFrame.Ask ask(ByteReader in, int version) {
-        return new FeedFrame.Ask(in.i64(), Math.min(in.natural(), TIMEOUT_MILLIS_MAX), REQUESTS.read(in, version));
+    /** Null for a request of a later version. */
+    static FeedFrame.@Nullable Ask ask(FieldReader in) {
+        long id = in.number(1);
+        long timeoutMillis = Math.min(in.natural(2), TIMEOUT_MILLIS_MAX);
+        FeedRequest request = in.optionalRecord(3, RequestCodec::request);
+        return request == null ? null : new FeedFrame.Ask(id, timeoutMillis, request);
     }
 
-    private static void write(ByteWriter out, FeedRequest.Write write) {
-        out.field(write.cluster(), FieldCodec::writeClusterId).bytes(write.command()).flag(write.isCopy()).bytes(Bytes.EMPTY)
-                .tagged("rehearsed", write.isRehearsed(), false, ByteWriter::flag);
-    }
-
-    private static FeedRequest.Write writeRequest(ByteReader in) {
-        ClusterId cluster = FieldCodec.readClusterId(in);
-        Bytes rest = in.bytes();
-        boolean isCopy = in.hasMore() && in.flag();
-        // The previous release sends the cause, with which a command begins, as a field of its own.
-        Bytes cause = in.hasMore() ? in.bytes() : Bytes.EMPTY;
-        byte[] command = new byte[cause.length() + rest.length()];
-        cause.copyTo(command, 0);
-        rest.copyTo(command, cause.length());
-        return new FeedRequest.Write(cluster, Bytes.wrap(command), isCopy, in.tagged("rehearsed", false, ByteReader::flag));
-    }
-
-    private static void write(ByteWriter out, FeedRequest.Read read) {
-        if (read.command() != null) {
-            out.bytes(read.command()).tagged("rehearsed", read.isRehearsed(), false, ByteWriter::flag);
+    private static void writeRequest(FieldWriter out, FeedRequest request) {
+        switch (request) {
+            case FeedRequest.Write write -> out.record(1, write, (to, it) -> to.record(1, it.cluster(), FollowCodec::write)
+                    .bytes(2, it.command()).flag(3, it.isCopy()).flag(4, it.isRehearsed()));
+            case FeedRequest.Read read -> out.record(2, read, (to, it) -> to.bytes(1, it.command()).flag(2, it.isRehearsed()));
+            case FeedRequest.Await await -> out.record(3, await, (to, it) -> to.number(1, it.revision()));
+            case FeedRequest.Check check -> out.record(4, check,
+                    (to, it) -> to.record(1, it.build(), ApplicationCodec::write).record(2, it.checkRequest(),
+                            CheckCodec::write));
+            case FeedRequest.RollCall call -> out.record(5, call,
+                    (to, it) -> to.text(1, it.application()).number(2, it.revision()).records(3, it.orders(),
+                            RestartCodec::write));
         }
     }
 
-    private static FeedRequest.Read read(ByteReader in) {
-        return new FeedRequest.Read(in.hasMore() ? in.bytes() : null, in.tagged("rehearsed", false, ByteReader::flag));
-    }
-
-    private static void write(ByteWriter out, FeedRequest.Check check) {
-        out.field(check.build(), ApplicationCodec::write).bytes(NO_VALUES);
-        if (check.checkRequest() != null) {
-            CheckCodec.write(out, check.checkRequest());
-        }
-    }
-
-    private static FeedRequest.Check check(ByteReader in) {
-        ApplicationBuild build = ApplicationCodec.build(in);
-        // The check request has these values too.
-        in.slice(in.i32());
-        return new FeedRequest.Check(build, in.hasMore() ? CheckCodec.checkRequest(in) : null);
+    private static @Nullable FeedRequest request(FieldReader in) {
+        return switch (in.nextField()) {
+            case 1 -> in.record(1, from -> new FeedRequest.Write(from.record(1, FollowCodec::cluster), from.bytes(2),
+                    from.flag(3), from.flag(4)));
+            case 2 -> in.record(2, from -> new FeedRequest.Read(from.optionalBytes(1), from.flag(2)));
+            case 3 -> in.record(3, from -> new FeedRequest.Await(from.natural(1)));
+            case 4 -> in.record(4, from -> new FeedRequest.Check(from.record(1, ApplicationCodec::build),
+                    from.optionalRecord(2, CheckCodec::checkRequest)));
+            case 5 -> in.record(5,
+                    from -> new FeedRequest.RollCall(from.text(1), from.natural(2), from.records(3, RestartCodec::order)));
+            default -> null;
+        };
     }
 }

@@ -1,14 +1,9 @@
 package io.quarkiverse.raftconfig.fleet.followers.codec;
 
-import static io.quarkiverse.raftconfig.fleet.checks.model.ApplicationCodec.builds;
-import static io.quarkiverse.raftconfig.fleet.checks.model.ApplicationCodec.constant;
-import static io.quarkiverse.raftconfig.fleet.checks.model.ApplicationCodec.map;
-import static io.quarkiverse.raftconfig.fleet.checks.model.ApplicationCodec.writeMap;
+import static io.quarkiverse.raftconfig.fleet.checks.model.ApplicationCodec.byBuild;
 
-import java.util.Collections;
 import java.util.List;
-import java.util.Objects;
-import java.util.SortedMap;
+import java.util.Map;
 
 import io.quarkiverse.raftconfig.fleet.checks.model.ApplicationBuild;
 import io.quarkiverse.raftconfig.fleet.checks.model.ApplicationCodec;
@@ -22,12 +17,11 @@ import io.quarkiverse.raftconfig.fleet.followers.TrialTally;
 import io.quarkiverse.raftconfig.fleet.followers.TrialTally.InstanceResult;
 import io.quarkiverse.raftconfig.fleet.followers.TrialTally.Use;
 import io.quarkiverse.raftconfig.fleet.followers.TrialTally.Vote;
-import io.quarkiverse.raftconfig.raft.codec.ByteReader;
-import io.quarkiverse.raftconfig.raft.codec.ByteWriter;
+import io.quarkiverse.raftconfig.raft.codec.FieldReader;
+import io.quarkiverse.raftconfig.raft.codec.FieldWriter;
 
 /** The frames of a trial: {@link FeedFrame.Try} and {@link FeedFrame.Tried}. */
 final class TrialCodec {
-    /** By their codes. */
     private static final List<Step> STEPS = List.of(Step.CALL, Step.ONE, Step.SOME, Step.ALL, Step.OVER);
     private static final List<Vote> VOTES = List.of(Vote.OBJECTED, Vote.LOST, Vote.OPEN, Vote.FINE);
     private static final List<Use> USES = List.of(Use.UNDECLARED, Use.IDLE, Use.AT_WORK);
@@ -36,112 +30,99 @@ final class TrialCodec {
     private TrialCodec() {
     }
 
-    static void write(ByteWriter out, FeedFrame.Try request) {
-        out.i64(request.trial()).u8(STEPS.indexOf(request.step())).i64(request.revision())
-                .all(request.leftOut(), ByteWriter::string).field(request.one(), ApplicationCodec::writeBuilds)
-                .optional(request.changes(), ByteWriter::bytes);
-        FeedFrame.About about = request.about();
-        if (about != null) {
-            out.all(about.names(), ByteWriter::string).string(about.by()).string(about.through()).i64(about.leftMillis())
-                    .i64(about.proposal()).string(about.result());
-            SortedMap<ApplicationBuild, Long> chosen = request.chosen();
-            writeMap(out, chosen == null ? Collections.emptySortedMap() : chosen, ApplicationCodec::write, ByteWriter::i64);
-            out.flag(chosen != null).field(about.accepted(), TrialCodec::writeKinds).string(about.outcome());
-        }
+    static void write(FieldWriter out, FeedFrame.Try request) {
+        out.number(1, request.trial()).constant(2, request.step(), STEPS).number(3, request.revision())
+                .texts(4, request.leftOut()).records(5, request.one(), ApplicationCodec::write).bytes(6, request.changes())
+                .record(7, request.about(), TrialCodec::write)
+                .record(8, request.chosen(), (to, all) -> to.records(1, all.entrySet(), TrialCodec::writeChosen));
     }
 
-    static FeedFrame.Try request(ByteReader in) {
-        FeedFrame.Try bare = new FeedFrame.Try(in.i64(), constant(STEPS, in), in.natural(), in.all(4, ByteReader::string),
-                builds(in), in.optional(ByteReader::bytes), null);
-        if (!in.hasMore()) {
-            return bare;
-        }
-        FeedFrame.About about = new FeedFrame.About(in.all(4, ByteReader::string), in.string(), in.string(), in.natural(),
-                in.natural(), in.string());
-        SortedMap<ApplicationBuild, Long> chosen = in.hasMore() ? map(in, ApplicationCodec::build, ByteReader::i64) : null;
-        if (in.hasMore()) {
-            chosen = in.flag() ? chosen : null;
-            about = new FeedFrame.About(about.names(), about.by(), about.through(), about.leftMillis(), about.proposal(),
-                    about.result(), kinds(in), in.string());
-        }
-        return new FeedFrame.Try(bare.trial(), bare.step(), bare.revision(), bare.leftOut(), bare.one(), bare.changes(), about,
-                chosen);
+    private static void writeChosen(FieldWriter out, Map.Entry<ApplicationBuild, Long> chosen) {
+        out.record(1, chosen.getKey(), ApplicationCodec::write).number(2, chosen.getValue());
     }
 
-    static void write(ByteWriter out, FeedFrame.Tried tried) {
-        out.i64(tried.trial()).u8(STEPS.indexOf(tried.step())).field(tried.tally(), TrialCodec::write)
-                .all(Objects.requireNonNullElse(tried.branches(), List.of()), TrialCodec::write).flag(tried.branches() != null)
-                .field(tried.tally().evidence(), TrialCodec::write);
+    static FeedFrame.Try request(FieldReader in) {
+        return new FeedFrame.Try(in.number(1), in.constant(2, STEPS), in.natural(3), in.texts(4),
+                in.records(5, ApplicationCodec::build), in.optionalBytes(6), in.optionalRecord(7, TrialCodec::about),
+                in.optionalRecord(8, all -> byBuild(all, 1, entry -> entry.number(2))));
     }
 
-    static FeedFrame.Tried answer(ByteReader in) {
-        long trial = in.i64();
-        Step step = constant(STEPS, in);
-        TrialTally tally = tally(in);
-        List<TrialBranch> branches = in.hasMore() ? in.all(25, TrialCodec::branch) : null;
-        if (in.hasMore()) {
-            branches = in.flag() ? branches : null;
-            tally = tally.with(evidence(in));
-        }
-        return new FeedFrame.Tried(trial, step, tally, branches);
+    private static void write(FieldWriter out, FeedFrame.About about) {
+        out.texts(1, about.names()).text(2, about.by()).text(3, about.through()).number(4, about.leftMillis())
+                .number(5, about.proposal()).text(6, about.result()).texts(7, words(about.accepted())).text(8, about.outcome());
     }
 
-    private static void write(ByteWriter out, TrialTally tally) {
-        out.i64(tally.open()).i64(tally.fine()).i64(tally.objected()).i64(tally.lost()).i64(tally.skipped())
-                .i64(tally.failingWithoutValues()).field(tally.readyBuilds(), ApplicationCodec::writeBuilds)
-                .all(tally.results(), TrialCodec::write);
-        writeMap(out, tally.uses(), ApplicationCodec::write, (to, use) -> to.u8(USES.indexOf(use)));
+    private static FeedFrame.About about(FieldReader in) {
+        return new FeedFrame.About(in.texts(1), in.text(2), in.text(3), in.natural(4), in.natural(5), in.text(6),
+                ObjectionKind.named(in.texts(7)), in.text(8));
     }
 
-    private static TrialTally tally(ByteReader in) {
-        return new TrialTally(in.natural(), in.natural(), in.natural(), in.natural(), in.natural(), in.natural(), builds(in),
-                in.all(13, TrialCodec::result),
-                in.hasMore() ? map(in, ApplicationCodec::build, from -> constant(USES, from)) : Collections.emptySortedMap(),
-                TrialEvidence.NONE);
+    static void write(FieldWriter out, FeedFrame.Tried tried) {
+        out.number(1, tried.trial()).constant(2, tried.step(), STEPS).record(3, tried.tally(), TrialCodec::write)
+                .record(4, tried.branches(), (to, all) -> to.records(1, all, TrialCodec::write));
     }
 
-    private static void write(ByteWriter out, InstanceResult result) {
-        out.string(result.instance()).string(result.application()).u8(VOTES.indexOf(result.vote())).string(result.text());
+    static FeedFrame.Tried answer(FieldReader in) {
+        return new FeedFrame.Tried(in.number(1), in.constant(2, STEPS), in.record(3, TrialCodec::tally),
+                in.optionalRecord(4, all -> all.records(1, TrialCodec::branch)));
     }
 
-    private static InstanceResult result(ByteReader in) {
-        return new InstanceResult(in.string(), in.string(), constant(VOTES, in), in.string());
+    private static void write(FieldWriter out, TrialTally tally) {
+        out.number(1, tally.open()).number(2, tally.fine()).number(3, tally.objected()).number(4, tally.lost())
+                .number(5, tally.skipped()).number(6, tally.failingWithoutValues())
+                .records(7, tally.readyBuilds(), ApplicationCodec::write).records(8, tally.results(), TrialCodec::write)
+                .records(9, tally.uses().entrySet(),
+                        (to, it) -> to.record(1, it.getKey(), ApplicationCodec::write).constant(2, it.getValue(), USES))
+                .record(10, tally.evidence(), TrialCodec::write);
     }
 
-    private static void write(ByteWriter out, TrialBranch branch) {
-        out.i64(branch.process()).u8(PRESENCES.indexOf(branch.presence())).i64(branch.trying())
-                .field(branch.readyBuilds(), ApplicationCodec::writeBuilds).string(branch.node());
+    private static TrialTally tally(FieldReader in) {
+        return new TrialTally(in.natural(1), in.natural(2), in.natural(3), in.natural(4), in.natural(5), in.natural(6),
+                in.records(7, ApplicationCodec::build), in.records(8, TrialCodec::result),
+                byBuild(in, 9, entry -> entry.constant(2, USES)), in.record(10, TrialCodec::evidence));
     }
 
-    private static TrialBranch branch(ByteReader in) {
-        return new TrialBranch(in.i64(), constant(PRESENCES, in), in.natural(), builds(in), in.string());
+    private static void write(FieldWriter out, InstanceResult result) {
+        out.text(1, result.instance()).text(2, result.application()).constant(3, result.vote(), VOTES).text(4, result.text());
     }
 
-    private static void write(ByteWriter out, TrialEvidence evidence) {
-        out.i64(evidence.instances()).i64(evidence.observing()).i64(evidence.conclusive()).i64(evidence.routes())
-                .field(evidence.before(), TrialCodec::write).field(evidence.during(), TrialCodec::write)
-                .field(evidence.objections(), TrialCodec::writeKinds).field(evidence.suspected(), TrialCodec::writeKinds);
+    private static InstanceResult result(FieldReader in) {
+        return new InstanceResult(in.text(1), in.text(2), in.constant(3, VOTES), in.text(4));
     }
 
-    private static TrialEvidence evidence(ByteReader in) {
-        return new TrialEvidence(in.natural(), in.natural(), in.natural(), in.natural(), period(in), period(in), kinds(in),
-                kinds(in));
+    private static void write(FieldWriter out, TrialBranch branch) {
+        out.number(1, branch.process()).constant(2, branch.presence(), PRESENCES).number(3, branch.trying())
+                .records(4, branch.readyBuilds(), ApplicationCodec::write).text(5, branch.node());
     }
 
-    private static void write(ByteWriter out, TrialEvidence.Period period) {
-        out.i64(period.requests()).i64(period.failed()).i64(period.refused()).i64(period.slow()).i64(period.errors())
-                .i64(period.errorSeconds());
+    private static TrialBranch branch(FieldReader in) {
+        return new TrialBranch(in.number(1), in.constant(2, PRESENCES), in.natural(3), in.records(4, ApplicationCodec::build),
+                in.text(5));
     }
 
-    private static TrialEvidence.Period period(ByteReader in) {
-        return new TrialEvidence.Period(in.natural(), in.natural(), in.natural(), in.natural(), in.natural(), in.natural());
+    private static void write(FieldWriter out, TrialEvidence evidence) {
+        out.number(1, evidence.instances()).number(2, evidence.observing()).number(3, evidence.conclusive())
+                .number(4, evidence.routes()).record(5, evidence.before(), TrialCodec::write)
+                .record(6, evidence.during(), TrialCodec::write).texts(7, words(evidence.objections()))
+                .texts(8, words(evidence.suspected()));
     }
 
-    private static void writeKinds(ByteWriter out, List<ObjectionKind> kinds) {
-        out.all(kinds, (to, it) -> to.string(it.word()));
+    private static TrialEvidence evidence(FieldReader in) {
+        return new TrialEvidence(in.natural(1), in.natural(2), in.natural(3), in.natural(4), in.record(5, TrialCodec::period),
+                in.record(6, TrialCodec::period), ObjectionKind.named(in.texts(7)), ObjectionKind.named(in.texts(8)));
     }
 
-    private static List<ObjectionKind> kinds(ByteReader in) {
-        return ObjectionKind.named(in.all(4, ByteReader::string));
+    private static void write(FieldWriter out, TrialEvidence.Period period) {
+        out.number(1, period.requests()).number(2, period.failed()).number(3, period.refused()).number(4, period.slow())
+                .number(5, period.errors()).number(6, period.errorSeconds());
+    }
+
+    private static TrialEvidence.Period period(FieldReader in) {
+        return new TrialEvidence.Period(in.natural(1), in.natural(2), in.natural(3), in.natural(4), in.natural(5),
+                in.natural(6));
+    }
+
+    private static List<String> words(List<ObjectionKind> kinds) {
+        return kinds.stream().map(ObjectionKind::word).toList();
     }
 }

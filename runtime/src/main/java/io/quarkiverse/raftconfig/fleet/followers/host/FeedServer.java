@@ -40,6 +40,7 @@ import io.quarkiverse.raftconfig.fleet.followers.following.FollowInput;
 import io.quarkiverse.raftconfig.fleet.followers.ports.FeedLink;
 import io.quarkiverse.raftconfig.fleet.followers.ports.FeedTransport;
 import io.quarkiverse.raftconfig.fleet.followers.serving.FeedProtocol;
+import io.quarkiverse.raftconfig.fleet.previous.AnyReleaseLink;
 import io.quarkiverse.raftconfig.fleet.restarts.Instance;
 import io.quarkiverse.raftconfig.messages.RaftConfigLog;
 import io.quarkiverse.raftconfig.raft.codec.MalformedException;
@@ -78,7 +79,7 @@ final class FeedServer implements ConnectedFollowers {
     /** For the requests of followers that have no answer yet. */
     private final Map<ReturnAddress, FollowerBudget.Claim> inProgress = new HashMap<>();
 
-    /** By link, the claims for its incomplete frame and its unsent answers. */
+    /** By link, its frames, and the claims for the incomplete one and for unsent answers. */
     private final Map<Long, Buffers> buffers = new HashMap<>();
 
     /** Null until this node begins to stop. */
@@ -103,7 +104,7 @@ final class FeedServer implements ConnectedFollowers {
     private volatile SortedMap<ApplicationBuild, BuildConstraints> buildConstraints = Collections.emptySortedMap();
 
     /** @param unsent the answers that wait for room in the link */
-    private record Buffers(FollowerBudget.Claim incompleteFrame, FollowerBudget.Claim unsent) {
+    private record Buffers(FrameFragmenter fragmenter, FollowerBudget.Claim incompleteFrame, FollowerBudget.Claim unsent) {
     }
 
     /** @param hasFailed whether a follower has failed to answer it */
@@ -135,8 +136,8 @@ final class FeedServer implements ConnectedFollowers {
     void accept(FeedLink link) {
         long number = ++lastLink;
         FollowerIdentity identity = identityOf(link);
-        FrameFragmenter fragmenter = new FrameFragmenter(identity);
-        Buffers held = new Buffers(budget.claim(identity), budget.claim(identity));
+        FrameFragmenter fragmenter = new AnyReleaseLink(identity);
+        Buffers held = new Buffers(fragmenter, budget.claim(identity), budget.claim(identity));
         silent.put(number, link);
         feedProtocol.opened(loop.nowMillis(), number, identity);
         buffers.put(number, held);
@@ -153,7 +154,7 @@ final class FeedServer implements ConnectedFollowers {
                         closeOverBudget(number, link);
                     }
                     if (isOutdated) {
-                        rejectAsOutdated(link, frame);
+                        rejectAsOutdated(link, fragmenter, frame);
                     } else if (frame != null) {
                         FeedServer.this.received(number, link, identity, frame);
                     }
@@ -196,10 +197,11 @@ final class FeedServer implements ConnectedFollowers {
     }
 
     /** The reason of a failed request is the only text that such a follower shows. */
-    private static void rejectAsOutdated(FeedLink link, @Nullable FeedFrame frame) {
+    private static void rejectAsOutdated(FeedLink link, FrameFragmenter fragmenter, @Nullable FeedFrame frame) {
         if (frame instanceof FeedFrame.Ask ask && !link.isFull()) {
-            FrameFragmenter
-                    .of(new FeedFrame.Answer(ask.id(), notDone(ask.request(), FeedResponse.FailureCause.REFUSED, OUTDATED)))
+            fragmenter
+                    .packets(
+                            new FeedFrame.Answer(ask.id(), notDone(ask.request(), FeedResponse.FailureCause.REFUSED, OUTDATED)))
                     .forEach(link::send);
         }
     }
@@ -540,16 +542,17 @@ final class FeedServer implements ConnectedFollowers {
     }
 
     private void serve(long number, FeedLink link) {
-        while (!link.isFull()) {
+        Buffers held = buffers.get(number);
+        while (held != null && !link.isFull()) {
             FeedFrame next = feedProtocol.next(loop.nowMillis(), number);
             // Answers go before the parts of a state.
             if (next == null || next instanceof FeedFrame.Part) {
-                Optional.ofNullable(buffers.get(number)).ifPresent(it -> it.unsent.release());
+                held.unsent.release();
             }
             if (next == null) {
                 return;
             }
-            FrameFragmenter.of(next).forEach(link::send);
+            held.fragmenter.packets(next).forEach(link::send);
         }
     }
 

@@ -42,7 +42,6 @@ import io.quarkiverse.raftconfig.fleet.followers.FeedResponse;
 import io.quarkiverse.raftconfig.fleet.followers.FeedStatus;
 import io.quarkiverse.raftconfig.fleet.followers.FeedTiming;
 import io.quarkiverse.raftconfig.fleet.followers.TokenAuthority;
-import io.quarkiverse.raftconfig.fleet.followers.codec.FrameFragmenter;
 import io.quarkiverse.raftconfig.fleet.followers.following.FollowEffects;
 import io.quarkiverse.raftconfig.fleet.followers.following.FollowInput;
 import io.quarkiverse.raftconfig.fleet.followers.following.FollowSettings;
@@ -260,17 +259,17 @@ public final class FollowerNode implements Node, Fleet {
     }
 
     /** The source asks about new values, or has them tried, by this application and by those that follow this node. */
-    private void asked(FeedLink source, FeedFrame frame) {
+    private void asked(Consumer<FeedFrame> source, FeedFrame frame) {
         stepIfDue();
         if (frame instanceof FeedFrame.Try request) {
             step(new FollowInput.TrialInProgress());
-            FrameFragmenter.of(participant.onTry(request, server)).forEach(source::send);
+            source.accept(participant.onTry(request, server));
         } else if (frame instanceof FeedFrame.Ask ask) {
             respond(source, ask);
         }
     }
 
-    private void respond(FeedLink source, FeedFrame.Ask ask) {
+    private void respond(Consumer<FeedFrame> source, FeedFrame.Ask ask) {
         switch (ask.request()) {
             case FeedRequest.Check check ->
                 answer(source, ask, RunningApplications.answer(application, server, check, ask.timeoutMillis()));
@@ -287,9 +286,8 @@ public final class FollowerNode implements Node, Fleet {
         }
     }
 
-    private void answer(FeedLink source, FeedFrame.Ask ask, CompletionStage<? extends FeedResponse> response) {
-        response.thenAcceptAsync(it -> FrameFragmenter.of(new FeedFrame.Answer(ask.id(), it)).forEach(source::send),
-                loop::execute);
+    private void answer(Consumer<FeedFrame> source, FeedFrame.Ask ask, CompletionStage<? extends FeedResponse> response) {
+        response.thenAcceptAsync(it -> source.accept(new FeedFrame.Answer(ask.id(), it)), loop::execute);
     }
 
     /** Completes when the application on this node uses {@code revision} or has failed to, or at the timeout. */

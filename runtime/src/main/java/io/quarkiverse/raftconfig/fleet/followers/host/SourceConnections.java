@@ -24,6 +24,7 @@ import io.quarkiverse.raftconfig.fleet.followers.following.FollowInput;
 import io.quarkiverse.raftconfig.fleet.followers.following.FollowerProtocol;
 import io.quarkiverse.raftconfig.fleet.followers.ports.FeedLink;
 import io.quarkiverse.raftconfig.fleet.followers.ports.FeedTransport;
+import io.quarkiverse.raftconfig.fleet.previous.OldSources;
 import io.quarkiverse.raftconfig.messages.RaftConfigLog;
 import io.quarkiverse.raftconfig.raft.codec.MalformedException;
 
@@ -42,20 +43,27 @@ final class SourceConnections {
     private final NodeEventLoop loop;
     private final FeedTransport transport;
     private final Consumer<FollowInput> inputs;
-    private final BiConsumer<FeedLink, FeedFrame> requests;
+    private final BiConsumer<Consumer<FeedFrame>, FeedFrame> requests;
     private final Set<Long> dialling = new HashSet<>();
     /** The addresses of the settings at which no attempt has failed yet. */
     private final Set<String> untried = new HashSet<>();
-    private final Map<Long, FeedLink> links = new HashMap<>();
+    private final Map<Long, Source> links = new HashMap<>();
+    private final OldSources oldSources = new OldSources();
     private volatile @Nullable String problem;
     /** Why the address or the credentials are wrong; null if nothing has shown that since the last connection. */
     private volatile @Nullable String rejection;
     /** Whether the store has rejected the token, and has not accepted it since. A connection alone shows nothing. */
     private volatile boolean isWithdrawn;
 
-    /** @param requests gets what sources ask or let this node try, and the link of the one that does */
+    private record Source(FeedLink link, FrameFragmenter fragmenter) {
+        void send(FeedFrame frame) {
+            fragmenter.packets(frame).forEach(link::send);
+        }
+    }
+
+    /** @param requests gets what sources ask or let this node try, and what sends the answer */
     SourceConnections(NodeEventLoop loop, FeedTransport transport, Consumer<FollowInput> inputs,
-            BiConsumer<FeedLink, FeedFrame> requests) {
+            BiConsumer<Consumer<FeedFrame>, FeedFrame> requests) {
         this.requests = requests;
         this.loop = loop;
         this.transport = transport;
@@ -90,17 +98,17 @@ final class SourceConnections {
     void carryOut(FollowEffects effects) {
         // First, because a link that is closed may have a last frame.
         for (FollowEffects.Send send : effects.send()) {
-            FeedLink link = links.get(send.link());
-            if (link != null) {
-                FrameFragmenter.of(send.frame()).forEach(link::send);
+            Source source = links.get(send.link());
+            if (source != null) {
+                source.send(send.frame());
             }
         }
         for (FollowEffects.Close close : effects.close()) {
             LOG.debugf("Leaves source %d: %s", close.link(), close.reason());
             dialling.remove(close.link());
-            FeedLink link = links.remove(close.link());
-            if (link != null) {
-                link.close();
+            Source source = links.remove(close.link());
+            if (source != null) {
+                source.link.close();
             }
         }
         effects.dial().forEach(this::dial);
@@ -153,9 +161,11 @@ final class SourceConnections {
         } else {
             problem = null;
             rejection = null;
-            links.put(number, link);
-            link.listen(listener(number, link));
-            inputs.accept(new FollowInput.Connected(number, Objects.requireNonNullElse(link.address(), dial.address())));
+            String address = Objects.requireNonNullElse(link.address(), dial.address());
+            Source source = new Source(link, oldSources.linkTo(address));
+            links.put(number, source);
+            link.listen(listener(number, source));
+            inputs.accept(new FollowInput.Connected(number, address));
         }
     }
 
@@ -169,15 +179,15 @@ final class SourceConnections {
         }
     }
 
-    private FeedLink.Listener listener(long number, FeedLink link) {
-        FrameFragmenter fragmenter = new FrameFragmenter();
+    private FeedLink.Listener listener(long number, Source source) {
+        FeedLink link = source.link;
         return new FeedLink.Listener() {
             @Override
             public void received(byte[] packet) {
                 try {
-                    FeedFrame frame = fragmenter.received(packet);
+                    FeedFrame frame = source.fragmenter.received(packet);
                     if (frame instanceof FeedFrame.Ask || frame instanceof FeedFrame.Try) {
-                        requests.accept(link, frame);
+                        requests.accept(source::send, frame);
                     } else if (frame != null) {
                         noteAdmission(frame);
                         inputs.accept(new FollowInput.Received(number, frame));

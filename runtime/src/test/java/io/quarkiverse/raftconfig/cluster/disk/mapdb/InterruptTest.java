@@ -334,6 +334,11 @@ class InterruptTest {
         }
 
         @Override
+        public void refuseAsOutdated(NodeId peer) {
+            throw new UnsupportedOperationException("all nodes have this version");
+        }
+
+        @Override
         public void requireFeatureLevel(int level) {
         }
 

@@ -289,7 +289,7 @@ class HandshakeTest {
                 List.of()))).isEqualTo("FEATURE_LEVEL");
 
         // and the operator learns what to do
-        HandshakeRefusal refusal = a.call(() -> a.transport.transportContext().self.refusalOf(null, FeatureLevel.FIRST));
+        HandshakeRefusal refusal = a.call(() -> a.transport.transportContext().self.refusalOf(null, FeatureLevel.FIRST, 8));
         assertThat(refusal).extracting(it -> it.words).asString()
                 .contains("Stop all members, and start them with the new version and the same data directories");
     }

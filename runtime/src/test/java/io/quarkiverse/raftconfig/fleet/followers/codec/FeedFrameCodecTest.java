@@ -3,7 +3,6 @@ package io.quarkiverse.raftconfig.fleet.followers.codec;
 import static io.quarkiverse.raftconfig.fleet.followers.codec.GoldenFrames.CLUSTER;
 import static io.quarkiverse.raftconfig.fleet.followers.codec.GoldenFrames.CODED;
 import static io.quarkiverse.raftconfig.fleet.followers.codec.GoldenFrames.all;
-import static io.quarkiverse.raftconfig.fleet.followers.codec.GoldenFrames.released;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
@@ -19,11 +18,11 @@ import java.util.Random;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-import io.quarkiverse.raftconfig.fleet.checks.model.ApplicationBuild;
 import io.quarkiverse.raftconfig.fleet.followers.FeedFrame;
 import io.quarkiverse.raftconfig.fleet.followers.FeedRequest;
 import io.quarkiverse.raftconfig.fleet.followers.FeedResponse;
-import io.quarkiverse.raftconfig.fleet.restarts.Instance;
+import io.quarkiverse.raftconfig.fleet.followers.FollowerIdentity;
+import io.quarkiverse.raftconfig.fleet.previous.AnyReleaseLink;
 import io.quarkiverse.raftconfig.raft.Bytes;
 import io.quarkiverse.raftconfig.raft.codec.MalformedException;
 import io.quarkiverse.raftconfig.rejection.CodedReason;
@@ -33,16 +32,10 @@ import io.quarkiverse.raftconfig.rejection.ReasonCode;
 class FeedFrameCodecTest {
 
     @Test
-    void readsWhatTheLastReleaseSends() {
-        released().forEach((frame, hex) -> assertThat(read(hex)).isEqualTo(frame));
-    }
-
-    /** The codec of release eccc771b reads each of these packets as the same frame, without the newer fields. */
-    @Test
     void writesAndReadsTheGoldenBytes() throws IOException {
         List<String> golden = Files.readAllLines(Path.of("src/test/resources/frames.txt"));
 
-        assertThat(all()).map(it -> HexFormat.of().formatHex(FrameFragmenter.of(it).getFirst())).isEqualTo(golden);
+        assertThat(all()).map(it -> HexFormat.of().formatHex(new FrameFragmenter().packets(it).getFirst())).isEqualTo(golden);
         assertThat(golden).map(FeedFrameCodecTest::read).isEqualTo(all());
         assertThat(all().stream().<Class<?>> map(FeedFrame::getClass).distinct())
                 .containsExactlyInAnyOrder(FeedFrame.class.getPermittedSubclasses());
@@ -53,40 +46,12 @@ class FeedFrameCodecTest {
     }
 
     @Test
-    void aDescriptionOfAFollowerThatIsTooOldIsDropped() {
-        // given a description with the value of a file, which may be a mounted one
-        String passedOn = "00 04 08 00000037 0000000000000008 05 00000000 00 00000000 01 00000000 00000000 00000000 "
-                + "00000001 00000001 78 01 00000001 31 00000001 73 000000fa";
-
-        assertThat(read(passedOn)).isEqualTo(new FeedFrame.Answer(8, new FeedResponse.Checked(List.of())));
-    }
-
-    @Test
-    void aFollowerThatIsTooOldForARollCallIsSilent() {
-        String passedOn = "00 01 08 0000003b 0000000000000008 06 00000001 0000000000000000 00000000 00000001 61 00000001 73 "
-                + "00 03 00 0000000000000000 00000000 00 0000000000000000";
-
-        assertThat(read(passedOn)).isEqualTo(new FeedFrame.Answer(8, new FeedResponse.Present(
-                List.of(Instance.absent("", new ApplicationBuild("a", "s"), false, Instance.Support.SILENT)))));
-    }
-
-    @Test
-    void theFirstFramesOfOlderNodesAreRecognized() {
-        String cluster = "0000000000000001 0000000000000002 ";
-        for (String hex : List.of("00 01 02 00000011 " + cluster + "00", "00 02 02 00000012 " + cluster + "00 01",
-                "00 03 02 00000013 " + cluster + "00 01 00", "00 01 05 00000038 " + cluster + "0000000000000000".repeat(5),
-                "00 01 10 0000003d 00000000 " + cluster + "0000000000000000".repeat(5) + "01")) {
-            assertThatExceptionOfType(OutdatedNodeException.class).isThrownBy(() -> read(hex));
-        }
-    }
-
-    @Test
     void aLargeWriteIsSentInPackets() {
         // given a write of 600 KiB
         FeedFrame large = new FeedFrame.Ask(1, 2, new FeedRequest.Write(CLUSTER, Bytes.wrap(new byte[600 * 1024])));
 
         // when it is sent
-        List<byte[]> packets = FrameFragmenter.of(large);
+        List<byte[]> packets = new FrameFragmenter().packets(large);
 
         // then no packet is too large, and the last one completes the frame
         assertThat(packets).hasSize(3)
@@ -95,7 +60,7 @@ class FeedFrameCodecTest {
         assertThat(reader.received(packets.get(0))).isNull();
         assertThat(reader.received(packets.get(1))).isNull();
         assertThat(reader.received(packets.get(2))).isEqualTo(large);
-        all().forEach(next -> assertThat(reader.received(FrameFragmenter.of(next).getFirst())).isEqualTo(next));
+        all().forEach(next -> assertThat(reader.received(new FrameFragmenter().packets(next).getFirst())).isEqualTo(next));
     }
 
     @Test
@@ -106,16 +71,17 @@ class FeedFrameCodecTest {
                         new CodedReason("c", Map.of("k", "v", "k.".repeat(1_000), "v"), "no").at("a"))));
 
         // when its answer is read, then the texts stay
-        assertThat(new FrameFragmenter().received(FrameFragmenter.of(sent).getFirst())).isEqualTo(
+        assertThat(new FrameFragmenter().received(new FrameFragmenter().packets(sent).getFirst())).isEqualTo(
                 new FeedFrame.Answer(8, new FeedResponse.Checked(List.of(ReasonCode.UNSPECIFIED.of("no").at("a"), CODED))));
     }
 
     @Test
     void aFrameOfALaterVersionIsIgnored() {
-        assertThat(new FrameFragmenter().received(HexFormat.of().parseHex("000263" + "00000001" + "07"))).isNull();
+        assertThat(read("00 01 63 00000001 07")).isNull();
+        // A request of an unknown type.
+        assertThat(read("00 01 24 0000000a 07 00000005 7f 00000000")).isNull();
         // A report with one more field.
-        byte[] later = HexFormat.of().parseHex("000203" + "00000011" + "0000000000000004" + "0000000000000007" + "ff");
-        assertThat(new FrameFragmenter().received(later)).isEqualTo(new FeedFrame.Report(4, 7));
+        assertThat(read("00 01 23 00000006 02 04 04 07 06 01")).isEqualTo(new FeedFrame.Report(4, 7));
     }
 
     @Test
@@ -123,8 +89,7 @@ class FeedFrameCodecTest {
         // given frames with damaged bytes, or without their end
         Random random = new Random(1);
         int rejected = 0;
-        for (FeedFrame frame : all()) {
-            byte[] sound = FrameFragmenter.of(frame).getFirst();
+        for (byte[] sound : GoldenFrames.packets()) {
             for (int i = 0; i < 500; i++) {
                 byte[] damaged = Arrays.copyOf(sound, i % 2 == 0 ? sound.length : 2 + random.nextInt(sound.length - 2));
                 damaged[1 + random.nextInt(damaged.length - 1)] = (byte) random.nextInt();
@@ -132,12 +97,12 @@ class FeedFrameCodecTest {
                 rejected += isRejected(damaged);
             }
         }
-        assertThat(rejected).isGreaterThan(3_000);
+        assertThat(rejected).isGreaterThan(6_000);
     }
 
     private static int isRejected(byte[] packet) {
         try {
-            new FrameFragmenter().received(packet);
+            new AnyReleaseLink(FollowerIdentity.PEER).received(packet);
             return 0;
         } catch (MalformedException e) {
             return 1;

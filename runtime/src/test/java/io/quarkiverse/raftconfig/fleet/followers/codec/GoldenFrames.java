@@ -1,5 +1,6 @@
 package io.quarkiverse.raftconfig.fleet.followers.codec;
 
+import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -76,8 +77,14 @@ public final class GoldenFrames {
         return Stream.concat(released().keySet().stream(), newer().stream()).toList();
     }
 
+    /** All frames, and the bytes that release eccc771b sends. */
+    public static List<byte[]> packets() {
+        return Stream.concat(all().stream().map(it -> new FrameFragmenter().packets(it).getFirst()),
+                released().values().stream().map(it -> HexFormat.of().parseHex(it.replace(" ", "")))).toList();
+    }
+
     /** The frames of types and with fields that release eccc771b does not know. Add new ones at the end. */
-    static List<FeedFrame> newer() {
+    public static List<FeedFrame> newer() {
         ApplicationBuild build = new ApplicationBuild("a", "bc");
         ProcessOrigin origin = new ProcessOrigin(2, 3, ProcessOrigin.Role.JOB);
         InstanceStart start = new InstanceStart(-1, build, "n", 7, 8, 2, InstanceStart.Outcome.FAILED);

@@ -26,6 +26,7 @@ import io.quarkiverse.raftconfig.fleet.followers.FollowerIdentity;
 import io.quarkiverse.raftconfig.fleet.followers.codec.FrameFragmenter;
 import io.quarkiverse.raftconfig.fleet.followers.following.FollowInput;
 import io.quarkiverse.raftconfig.fleet.followers.serving.FeedProtocol;
+import io.quarkiverse.raftconfig.fleet.previous.OldLinks;
 import io.quarkiverse.raftconfig.messages.Logged;
 import io.quarkiverse.raftconfig.properties.state.ConfigState;
 import io.quarkiverse.raftconfig.raft.Bytes;
@@ -154,7 +155,8 @@ class FeedServerTest {
     @Test
     void incompleteFramesCountOverAllLinks() {
         // given the beginning of a frame of 12 MiB
-        List<byte[]> packets = FrameFragmenter.of(new FeedFrame.Part(true, Bytes.wrap(new byte[12 << 20]))).subList(0, 48);
+        List<byte[]> packets = new FrameFragmenter().packets(new FeedFrame.Part(true, Bytes.wrap(new byte[12 << 20])))
+                .subList(0, 48);
         ScriptedLink first = follower();
         first.receive(packets);
 
@@ -215,7 +217,7 @@ class FeedServerTest {
     void aFollowerThatIsTooOldGetsNoValuesAndLearnsWhy() {
         try (Logged log = Logged.forOperators()) {
             // given two followers, when they resume as releases before eccc771b do
-            List<ScriptedLink> old = List.of(follower(), follower());
+            List<ScriptedLink> old = List.of(follower(OldLinks.end()), follower(OldLinks.end()));
             old.forEach(it -> it.receive(
                     List.of(HexFormat.of().parseHex("00030200000013" + "0000000000000001".repeat(2) + "000100"))));
             ScriptedLink link = old.getFirst();
@@ -240,9 +242,14 @@ class FeedServerTest {
 
     /** With the shared token. */
     private ScriptedLink follower() {
+        return follower(new FrameFragmenter());
+    }
+
+    private ScriptedLink follower(FrameFragmenter frames) {
         feedProtocol.publish(
                 new FeedStatus(new ClusterId(1, 1), new ConfigState().published(), loop.nowMillis(), List.of(), List.of()));
         ScriptedLink link = new ScriptedLink();
+        link.frames = frames;
         server.accept(link);
         link.receive(new FeedFrame.Follow(1, null));
         return link;

@@ -18,8 +18,11 @@ final class ScriptedLink implements FeedLink {
     @Nullable
     FeedFrame lastSent;
 
+    /** Of the other end. */
+    FrameFragmenter frames = new FrameFragmenter();
+
     void receive(FeedFrame frame) {
-        receive(FrameFragmenter.of(frame));
+        receive(frames.packets(frame));
     }
 
     void receive(List<byte[]> packets) {
@@ -33,7 +36,7 @@ final class ScriptedLink implements FeedLink {
 
     @Override
     public void send(byte[] frame) {
-        lastSent = new FrameFragmenter().received(frame);
+        lastSent = frames.received(frame);
     }
 
     @Override

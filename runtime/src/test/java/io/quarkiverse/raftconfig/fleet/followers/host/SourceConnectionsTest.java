@@ -8,13 +8,19 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 import org.junit.jupiter.api.Test;
 
+import io.quarkiverse.raftconfig.fleet.followers.FeedFrame;
+import io.quarkiverse.raftconfig.fleet.followers.codec.FrameFragmenter;
 import io.quarkiverse.raftconfig.fleet.followers.following.FollowEffects;
 import io.quarkiverse.raftconfig.fleet.followers.following.FollowInput;
 import io.quarkiverse.raftconfig.fleet.followers.ports.FeedLink;
 import io.quarkiverse.raftconfig.fleet.followers.ports.FeedTransport;
+import io.quarkiverse.raftconfig.fleet.previous.OldLinks;
+import io.quarkiverse.raftconfig.raft.Bytes;
+import io.quarkiverse.raftconfig.raft.ClusterId;
 import io.quarkiverse.raftconfig.sim.SimLoop;
 import io.quarkiverse.raftconfig.sim.VirtualTime;
 
@@ -55,5 +61,38 @@ class SourceConnectionsTest {
         assertThat(link.isClosed).isTrue();
         assertThat(inputs).endsWith(new FollowInput.Closed(1));
         assertThat(sources.rejection()).contains("too old", "Update the store");
+    }
+
+    @Test
+    void aSourceThatSendsStepsWithoutIntervalsIsLeftAndNotFollowedAgain() {
+        // given a source that begins like the previous release
+        FeedFrame.Alive first = new FeedFrame.Alive(new ClusterId(1, 2), 7, 0, 9, 0, List.of(), List.of());
+        FeedFrame.Part step = new FeedFrame.Part(true, Bytes.EMPTY);
+        dial(1, OldLinks.end(), first, first, step, first.after(3_000, null));
+        assertThat(link.isClosed).isFalse();
+
+        // when a sign of life after a step has no interval, then it is left
+        dial(2, OldLinks.end(), first, step, first);
+        assertThat(link.isClosed).isTrue();
+        assertThat(sources.rejection()).contains("too old", "Update the store");
+
+        // and at once on the next link
+        dial(3, OldLinks.end(), first);
+        assertThat(inputs).endsWith(new FollowInput.Connected(3, "store:7431"), new FollowInput.Closed(3));
+
+        // until it is updated, even if that is taken back
+        dial(4, new FrameFragmenter(), first);
+        dial(5, OldLinks.end(), first);
+        assertThat(link.isClosed).isFalse();
+        assertThat(sources.rejection()).isNull();
+    }
+
+    private void dial(long number, FrameFragmenter ofSource, FeedFrame... received) {
+        link.isClosed = false;
+        link.frames = ofSource;
+        sources.carryOut(new FollowEffects(List.of(), List.of(new FollowEffects.Dial(number, "store:7431", false)), List.of(),
+                List.of(), List.of(), 0));
+        time.passMillis(1);
+        Stream.of(received).forEach(link::receive);
     }
 }

@@ -1,7 +1,6 @@
 package io.quarkiverse.raftconfig.it.fuzzing;
 
 import java.nio.ByteBuffer;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -22,6 +21,7 @@ import io.quarkiverse.raftconfig.fleet.followers.codec.FrameFragmenter;
 import io.quarkiverse.raftconfig.fleet.followers.codec.GoldenFrames;
 import io.quarkiverse.raftconfig.fleet.followers.serving.FeedProtocol;
 import io.quarkiverse.raftconfig.fleet.followers.serving.FollowerCensus;
+import io.quarkiverse.raftconfig.fleet.previous.AnyReleaseLink;
 import io.quarkiverse.raftconfig.properties.command.Transaction;
 import io.quarkiverse.raftconfig.properties.command.Transaction.Change;
 import io.quarkiverse.raftconfig.properties.state.CommandCodec;
@@ -61,12 +61,13 @@ final class FollowerFrames implements Parser {
         }
         FeedFrame frame;
         try {
-            frame = new FrameFragmenter().received(input);
+            frame = new AnyReleaseLink(FollowerIdentity.PEER).received(input);
         } catch (MalformedException rejected) {
             return;
         }
         if (frame != null) {
-            FrameFragmenter.of(frame);
+            // A node passes it on, in either encoding.
+            packets(frame);
             receive(frame);
         }
     }
@@ -102,16 +103,14 @@ final class FollowerFrames implements Parser {
                 new FeedFrame.Answer(1, new FeedResponse.Checked(names.stream().map(ReasonCode.NAME_EMPTY.of()::at).toList())),
                 new FeedFrame.Ask(1, 1, new FeedRequest.Write(CLUSTER, Bytes.wrap(CommandCodec.encode(write)))));
         // The fixed frames would crowd out those that are large.
-        return Stream.concat(sized.map(FollowerFrames::packet), count == 2 ? fixed() : Stream.empty()).toList();
+        return Stream.concat(sized.flatMap(it -> packets(it).stream()),
+                count == 2 ? GoldenFrames.packets().stream() : Stream.empty()).toList();
     }
 
-    private static Stream<byte[]> fixed() {
-        return Stream.concat(GoldenFrames.all().stream().map(FollowerFrames::packet),
-                GoldenFrames.released().values().stream().map(it -> HexFormat.of().parseHex(it.replace(" ", ""))));
-    }
-
-    private static byte[] packet(FeedFrame frame) {
-        return FrameFragmenter.of(frame).getFirst();
+    private static List<byte[]> packets(FeedFrame frame) {
+        return frame instanceof FeedFrame.BackupOffer || frame instanceof FeedFrame.Logins
+                ? new FrameFragmenter().packets(frame)
+                : new AnyReleaseLink(FollowerIdentity.PEER).packets(frame);
     }
 
     /** For a state without secrets. */

@@ -1,4 +1,4 @@
-package io.quarkiverse.raftconfig.writes;
+package io.quarkiverse.raftconfig.fleet.previous;
 
 import java.util.List;
 import java.util.Map;
@@ -22,7 +22,7 @@ import io.quarkiverse.raftconfig.properties.state.RecordKind;
  * Only for followers of the previous release. They treat any transaction that restores earlier values as an undo, and their dry
  * runs name no cause.
  */
-final class UndoByTransaction {
+public final class UndoByTransaction {
     private UndoByTransaction() {
     }
 
@@ -30,7 +30,7 @@ final class UndoByTransaction {
      * The cause to store for {@code undo}. The follower does not say whether it has guessed, but only a real undo has the same
      * conditions twice: as compares, and with its changes.
      */
-    static Cause markedIfGuessed(Cause undo, Transaction sent) {
+    public static Cause markedIfGuessed(Cause undo, Transaction sent) {
         Set<Compare> ofChanges = sent.changes().stream()
                 .filter(it -> RecordKind.isProperty(it.name()) && !it.expectation().equals(Expectation.none()))
                 .map(it -> new Compare(it.name(), it.expectation())).collect(Collectors.toSet());
@@ -40,7 +40,7 @@ final class UndoByTransaction {
     }
 
     /** It is an undo if it compares its properties, and restores exactly what their last revision has changed. */
-    static Cause ofDryRun(Transaction sent, ClientVisibleState state) {
+    public static Cause ofDryRun(Transaction sent, ClientVisibleState state) {
         Set<String> compared = sent.compares().stream().map(Compare::name).collect(Collectors.toSet());
         boolean isBoundToState = sent.otherwise().isEmpty() && RecordKind.areProperties(sent.changes())
                 && sent.changes().stream().map(Change::name).allMatch(compared::contains);
