@@ -32,6 +32,12 @@
             <version>2.23.1</version>
             <optional>true</optional>
         </dependency>
+        <!-- Reads byte order marks. -->
+        <dependency>
+            <groupId>org.yaml</groupId>
+            <artifactId>snakeyaml</artifactId>
+            <optional>true</optional>
+        </dependency>
         <dependency>
             <groupId>org.jspecify</groupId>
             <artifactId>jspecify</artifactId>
@@ -95,6 +101,12 @@
                         <configuration>
                             <createDependencyReducedPom>false</createDependencyReducedPom>
                             <filters>
+                                <filter>
+                                    <artifact>org.yaml:snakeyaml</artifact>
+                                    <includes>
+                                        <include>org/yaml/snakeyaml/reader/UnicodeReader.class</include>
+                                    </includes>
+                                </filter>
                                 <filter>
                                     <artifact>info.picocli:*</artifact>
                                     <includes>

@@ -40,6 +40,11 @@
             <groupId>org.yaml</groupId>
             <artifactId>snakeyaml</artifactId>
         </dependency>
+        <!-- Reads byte order marks. -->
+        <dependency>
+            <groupId>commons-io</groupId>
+            <artifactId>commons-io</artifactId>
+        </dependency>
         <!-- For the metric of webhooks, in an application that has quarkus-micrometer. -->
         <dependency>
             <groupId>io.micrometer</groupId>

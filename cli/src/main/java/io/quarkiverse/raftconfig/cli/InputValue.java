@@ -1,5 +1,6 @@
 package io.quarkiverse.raftconfig.cli;
 
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
@@ -7,7 +8,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 import io.quarkiverse.raftconfig.cli.client.CommandFailure;
-import io.quarkiverse.raftconfig.cli.terminal.ByteOrderMark;
+import io.quarkiverse.raftconfig.cli.terminal.UnicodeText;
 import io.quarkiverse.raftconfig.cli.terminal.StreamKind;
 import io.quarkiverse.raftconfig.cli.terminal.Terminal;
 
@@ -27,41 +28,30 @@ final class InputValue {
     private InputValue() {
     }
 
-    /** In UTF-8, unless the input is invalid: the store then names the line. */
+    /** In UTF-8. */
     static byte[] read(CommandContext context) {
-        return read(context, FileArgument.STANDARD, FileArgument.STANDARD.title());
+        return read(context, FileArgument.STANDARD, FileArgument.STANDARD.title()).getBytes(StandardCharsets.UTF_8);
     }
 
     /** @param name of the property. Messages have it instead of the path, which may be a secret that was typed by mistake */
     static String readText(CommandContext context, FileArgument file, String name) {
-        String origin = file.isStandard() ? file.title() : "the file for " + name;
-        try {
-            return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(read(context, file, origin))).toString();
-        } catch (CharacterCodingException e) {
-            throw unknownEncoding(origin);
-        }
+        return read(context, file, file.isStandard() ? file.title() : "the file for " + name);
     }
 
-    private static byte[] read(CommandContext context, FileArgument file, String origin) {
+    private static String read(CommandContext context, FileArgument file, String origin) {
         Terminal terminal = context.terminal();
-        byte[] value = file.isStandard() && terminal.inputKind().get() == StreamKind.TERMINAL ? typed(terminal)
+        String text = file.isStandard() && terminal.inputKind().get() == StreamKind.TERMINAL ? typed(terminal)
                 : content(context, file, origin);
-        if (value.length == 0) {
+        if (text.isEmpty()) {
             throw CommandFailure
                     .usage(capitalized(origin) + " is empty, so nothing was changed. For an empty value, pass '' as VALUE.");
         }
-        String text = new String(value, StandardCharsets.UTF_8);
         if (PADDED.matcher(text).matches()) {
             terminal.note("The value from " + origin + " has quotes or a space around it. They become a part of the value.");
         } else if (text.contains("\r\n")) {
             terminal.note("The value from " + origin + " has the line ends of Windows. They become a part of the value.");
         }
-        return value;
-    }
-
-    private static CommandFailure unknownEncoding(String origin) {
-        return CommandFailure
-                .usage(capitalized(origin) + " has an unknown encoding, so nothing was changed. Send it as UTF-8.");
+        return text;
     }
 
     private static String capitalized(String text) {
@@ -69,33 +59,33 @@ final class InputValue {
     }
 
     /** The line break after a password is an accident of {@code echo} or an editor. The last one of a key belongs to it. */
-    private static byte[] content(CommandContext context, FileArgument file, String origin) {
-        byte[] bytes;
+    private static String content(CommandContext context, FileArgument file, String origin) {
+        String text;
         try {
-            bytes = ByteOrderMark.toUtf8(file.read(context, FileArgument.TEXT_BYTES_MAX, origin));
-        } catch (CharacterCodingException e) {
-            throw unknownEncoding(origin);
+            text = UnicodeText.decode(file.read(context, FileArgument.TEXT_BYTES_MAX, origin));
+        } catch (IOException e) {
+            throw CommandFailure
+                    .usage(capitalized(origin) + " has an unknown encoding, so nothing was changed. Send it as UTF-8.");
         }
-        // This charset keeps all bytes.
-        Matcher line = ONE_LINE.matcher(new String(bytes, StandardCharsets.ISO_8859_1));
+        Matcher line = ONE_LINE.matcher(text);
         if (!line.matches()) {
-            return bytes;
+            return text;
         } else if (!line.group(1).isEmpty() && !line.group().matches("[^\r\n]*+(\r\n|\r|\n)?")) {
             context.terminal().note("The value from " + origin + " has empty lines around it. They are left out.");
         }
-        return line.group(1).getBytes(StandardCharsets.ISO_8859_1);
+        return line.group(1);
     }
 
     /** The rest of a paste may still be on its way, so several lines are never known to be complete. */
-    private static byte[] typed(Terminal terminal) {
+    private static String typed(Terminal terminal) {
         String typed = terminal.keyboard().askForPaste("Value (hidden): ").orElse("");
         CommandFailure.throwIfUndecoded("The value", typed);
         Matcher line = ONE_LINE.matcher(typed);
         if (!line.matches() || line.group(1).matches("-----BEGIN [^-]*-----\\s*")) {
             throw CommandFailure.usage("The prompt takes only one line, so nothing was changed.", FROM_FILE);
         }
-        byte[] value = line.group(1).getBytes(StandardCharsets.UTF_8);
-        if (value.length > TYPED_BYTES_MAX) {
+        String value = line.group(1);
+        if (value.getBytes(StandardCharsets.UTF_8).length > TYPED_BYTES_MAX) {
             throw CommandFailure.usage("The terminal has cut this long value, so nothing was changed.", FROM_FILE);
         }
         return value;

@@ -120,6 +120,9 @@ class LoginTest {
         Files.writeString(file, "default=a", StandardCharsets.UTF_16LE);
         assertThat(user.run("get", "x").failure(2)).contains(file + " has an unknown encoding");
 
+        Files.writeString(file, "# Jörg\ndefault=a", StandardCharsets.ISO_8859_1);
+        assertThat(user.run("get", "x").failure(2)).contains(file + " has an unknown encoding");
+
         Files.writeString(file, "default=a # the usual one");
         assertThat(user.run("get", "x").failure(2)).contains("default in " + file);
 
@@ -190,7 +193,7 @@ class LoginTest {
     @Test
     void readsAFileAsEditorsSaveIt() throws IOException {
         Files.writeString(file, "\uFEFFdefault=a \r\na.url=" + store.url() + "\r\na.user=\r\na.ca-file=\r\n");
-        Files.writeString(file, "# Jörg", StandardCharsets.ISO_8859_1, StandardOpenOption.APPEND);
+        Files.writeString(file, "# Jörg", StandardOpenOption.APPEND);
         user.variables.putAll(Map.of("RAFT_CONFIG_USER", "ben", "RAFT_CONFIG_PASSWORD", "p"));
 
         user.run("get", "x").success();

@@ -218,7 +218,7 @@ class ArchitectureTest {
         arrows.put(".rest.http",
                 with(and(http, "cluster.node", "cluster.ports", "properties.secrets", "runtime.source", "rest.compat",
                         "compat"),
-                        "jakarta.inject..", "io.netty.handler.codec.http"));
+                        "jakarta.inject..", "io.netty.handler.codec.http", "org.apache.commons.io.."));
         arrows.put(".rest.access", with(and(http, "rest.http"), MICROPROFILE_CONFIG, "jakarta.inject..",
                 "jakarta.annotation",
                 // Who calls: only Quarkus knows.

@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.cli.terminal.ByteOrderMark;
+import io.quarkiverse.raftconfig.cli.terminal.UnicodeText;
 
 /**
  * The settings of one store. For {@code staging}, the setting {@code user} comes from the first of these:
@@ -176,9 +176,7 @@ public final class StoreSettings {
     private static Properties read(Path path) {
         Properties properties = new Properties();
         try {
-            // An editor may save a comment in another encoding.
-            byte[] text = ByteOrderMark.toUtf8(BoundedInput.read(path, BoundedInput.SETTINGS_BYTES_MAX));
-            properties.load(new StringReader(new String(text, StandardCharsets.UTF_8)));
+            properties.load(new StringReader(UnicodeText.decode(BoundedInput.read(path, BoundedInput.SETTINGS_BYTES_MAX))));
         } catch (NoSuchFileException e) {
             return properties;
         } catch (CharacterCodingException e) {
@@ -192,9 +190,6 @@ public final class StoreSettings {
                 .allMatch(it -> it.equals("default") || KEYS.contains(it.substring(it.indexOf('.') + 1)))) {
             throw CommandFailure.usage(path + " may have only default, NAME.url, NAME.user, NAME.ca-file and NAME.insecure.",
                     "Put a password into the variable RAFT_CONFIG_NAME_PASSWORD.");
-        }
-        if (properties.values().toString().indexOf('\uFFFD') >= 0) {
-            throw CommandFailure.usage(path + " has a value that is not in UTF-8. Save it as UTF-8.");
         }
         return properties;
     }

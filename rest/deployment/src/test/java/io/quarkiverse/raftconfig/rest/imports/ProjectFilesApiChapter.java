@@ -250,12 +250,16 @@ public class ProjectFilesApiChapter {
         }
     }
 
-    /** Quarkus does the same, and many old files have such comments. */
+    /** Many old files have such comments. */
     @Test
-    void aCommentMayHaveAnotherEncodingThanTheFile() {
+    void aCommentInAnotherEncodingIsRejectedWithItsLineUnlessThatIsDeclared() {
         for (String format : List.of("properties", "yaml")) {
-            String file = format.equals("yaml") ? "# Gr\u00fc\u00dfe\na: 1 # gr\u00fc\u00dft\n" : "# Gr\u00fc\u00dfe\na=1\n";
-            take(format, file.getBytes(StandardCharsets.ISO_8859_1)).statusCode(200);
+            byte[] file = ((format.equals("yaml") ? "a: 1" : "a=1") + "\n\n# Gr\u00fc\u00dfe\n#\n")
+                    .getBytes(StandardCharsets.ISO_8859_1);
+            take(format, file).statusCode(400).body("detail", containsString("not valid UTF-8 text: see line 3"));
+
+            given().spec(body(format, file).contentType(type(format) + ";charset=ISO-8859-1")).header("If-Match", "*")
+                    .post(IMPORT).then().statusCode(200);
             assertThat(properties()).isEqualTo(Map.of("a", "1"));
             given().delete(LIST + "/a").then().statusCode(200);
         }

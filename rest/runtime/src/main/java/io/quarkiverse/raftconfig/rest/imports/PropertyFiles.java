@@ -200,7 +200,8 @@ public final class PropertyFiles {
         Charset declared = MediaTypes.charset(call.headers());
 
         FileLimits limits = new FileLimits(client.validator().limits().importBytes(), call.memory()::add);
-        return Uni.createFrom().item(() -> TextDecoder.readFile(call.takeBody(), declared, text -> {
+        return Uni.createFrom().item(() -> {
+            String text = TextDecoder.decodeFile(call.takeBody(), declared);
             if (options.isOfFlags()) {
                 return readFlags(format, text, options, limits, call.memory());
             }
@@ -209,7 +210,7 @@ public final class PropertyFiles {
                 format.rejectOthers(text);
             }
             return read(format, text, options, limits);
-        })).runSubscriptionOn(call.memory().workers())
+        }).runSubscriptionOn(call.memory().workers())
                 .flatMap(content -> options.isOfFlags() ? Uni.createFrom().item(content)
                         : withStoredNames(content, options, caller))
                 .flatMap(content -> write(permitted(new Import(request, content, options), caller)));
