@@ -186,10 +186,10 @@ public final class Manifests {
         switch (value) {
             case Collection<?> values -> values.forEach(one -> assertNothingUnknown(one, path + "[]"));
             case Map<?, ?> map -> map.forEach((key, one) -> assertNothingUnknown(one, path + "." + key));
-            case KubernetesResource _ -> {
-                for (Field field : value.getClass().getDeclaredFields()) {
+            case KubernetesResource resource -> {
+                for (Field field : resource.getClass().getDeclaredFields()) {
                     if (!Modifier.isStatic(field.getModifiers())) {
-                        Object part = read(field, value);
+                        Object part = read(field, resource);
                         if (field.getName().equals("additionalProperties")) {
                             assertThat((Map<?, ?>) part).as("unknown fields of %s", path).isEmpty();
                         } else {
