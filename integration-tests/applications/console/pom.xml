@@ -84,6 +84,7 @@
                         <console.app>${project.build.directory}/quarkus-app/quarkus-run.jar</console.app>
                         <console.store>${project.basedir}/../../../store/target/quarkus-app/quarkus-run.jar</console.store>
                         <console.orders>${project.basedir}/../orders/target/quarkus-app/quarkus-run.jar</console.orders>
+                        <console.live>${project.basedir}/../live/target/quarkus-app/quarkus-run.jar</console.live>
                         <console.directory>${project.build.directory}/clusters/${surefire.forkNumber}/nodes</console.directory>
                         <console.pictures>${console.pictures}</console.pictures>
                     </systemPropertyVariables>
@@ -131,6 +132,19 @@
                 <dependency>
                     <groupId>io.quarkiverse.raftconfig</groupId>
                     <artifactId>quarkus-raft-config-it-orders</artifactId>
+                    <version>${project.version}</version>
+                    <type>pom</type>
+                    <scope>test</scope>
+                    <exclusions>
+                        <exclusion>
+                            <groupId>*</groupId>
+                            <artifactId>*</artifactId>
+                        </exclusion>
+                    </exclusions>
+                </dependency>
+                <dependency>
+                    <groupId>io.quarkiverse.raftconfig</groupId>
+                    <artifactId>quarkus-raft-config-it-live</artifactId>
                     <version>${project.version}</version>
                     <type>pom</type>
                     <scope>test</scope>
