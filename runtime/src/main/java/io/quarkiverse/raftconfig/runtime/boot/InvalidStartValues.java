@@ -34,8 +34,8 @@ final class InvalidStartValues {
     private final boolean mayGoOn;
     private volatile Result last = UNCHECKED;
     private volatile boolean hasFound;
-    /** The revision of the last report, and what it was about. */
-    private @Nullable Result reported;
+    /** What the last report was about. */
+    private @Nullable InvalidNames reported;
 
     /** @param reason for not being ready; null if all values are valid */
     private record Result(long revision, List<String> names, @Nullable String reason) {
@@ -95,20 +95,13 @@ final class InvalidStartValues {
         Result result = resultOf(now);
         if (result.reason != null) {
             hasFound = true;
-            if (!isReported(result, now)) {
-                reported = result;
+            if (reported == null || !reported.cover(result.names, now)) {
+                reported = new InvalidNames(result.revision, result.names);
                 RaftConfigLog.LOG.startsWithInvalidValues(node.status().nodeName(), result.reason);
                 reporter.failsFor(result.revision, result.names);
             }
         }
         last = result;
-    }
-
-    /** The store takes a value that was written after a report for a correction, so a new wrong one needs a new report. */
-    private boolean isReported(Result result, DecryptedState now) {
-        Result before = reported;
-        return before != null && before.names.containsAll(result.names) && result.names.stream()
-                .flatMap(name -> now.get(name).stream()).allMatch(it -> it.revision() <= before.revision);
     }
 
     private Result resultOf(DecryptedState stored) {

@@ -3,12 +3,9 @@ package io.quarkiverse.raftconfig.runtime.boot;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
-import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.Revision;
 import io.quarkiverse.raftconfig.fleet.checks.model.ChangeEffect;
 import io.quarkiverse.raftconfig.fleet.checks.model.StartInputs;
@@ -22,9 +19,7 @@ import io.quarkiverse.raftconfig.runtime.schema.PropertyDeclaration;
 import io.quarkiverse.raftconfig.runtime.schema.Schema;
 import io.quarkiverse.raftconfig.runtime.source.ConfigReadTracker;
 import io.quarkiverse.raftconfig.runtime.source.RaftConfigSource;
-import io.smallrye.config.ConfigValue;
 import io.smallrye.config.EnvConfigSource;
-import io.smallrye.config.SecretKeys;
 import io.smallrye.config.common.utils.StringUtil;
 
 /**
@@ -65,45 +60,15 @@ record StartInputFinder(Schema schema, ConfigReadTracker reads, RaftConfigSource
     }
 
     /**
-     * The stored names whose values break a type or a constraint of this build, also through an expression. The reads don't
-     * show them, because a start ends at the first one.
+     * The stored names whose values break a type or a constraint of this build.
      *
      * @param states that the start may have read
      */
     List<String> invalid(List<StateWithTrial> states, DeclaredValueValidator values) {
-        return states.stream().distinct()
-                .flatMap(state -> source
-                        .showing(state.hypothetical(), () -> SecretKeys.doUnlocked(() -> invalidIn(state, values))).stream())
-                .distinct().sorted().toList();
-    }
-
-    private List<String> invalidIn(StateWithTrial state, DeclaredValueValidator values) {
-        Stream<String> stored = state.properties().keySet().stream().map(ParsedName::of).filter(it -> it.isReadWith(profiles))
-                .map(ParsedName::withoutProfile);
-        Stream<String> declared = schema.declarations().stream().map(PropertyDeclaration::name)
-                .filter(name -> Schema.withoutWildcards(name).equals(name));
-        return Stream.of(stored, declared, reads.names().stream()).flatMap(all -> all).distinct()
-                .filter(name -> !schema.declarationsOf(name).isEmpty()).flatMap(name -> {
-                    List<String> inputs = storedInputs(state, name);
-                    return !inputs.isEmpty() && isInvalid(name, values) ? inputs.stream() : Stream.empty();
-                }).toList();
-    }
-
-    /** The stored names that make up the value of {@code name}, without those that another source overrides. */
-    private List<String> storedInputs(StateWithTrial state, String name) {
-        return source.lookups(() -> reads.peek(name)).stream().flatMap(input -> winnerIn(state, input).stream())
-                .map(Property::name).filter(input -> isFromStore(ParsedName.of(input).withoutProfile())).toList();
-    }
-
-    private boolean isFromStore(String name) {
-        ConfigValue value = reads.peek(name);
-        return value != null && RaftConfigSource.NAME.equals(value.getConfigSourceName());
-    }
-
-    private boolean isInvalid(String name, DeclaredValueValidator values) {
-        ConfigValue value = reads.peek(name);
-        return value != null && value.getValue() != null
-                && values.isKnownToBeInvalid(name, value.getValue(), PropertyDeclaration::isNeededToServe);
+        var finder = new InvalidInputFinder(schema, source, profiles, reads::peek,
+                (name, value) -> values.isKnownToBeInvalid(name, value, PropertyDeclaration::isNeededToServe));
+        return states.stream().distinct().flatMap(state -> finder.in(state, reads.names()).stream()).distinct().sorted()
+                .toList();
     }
 
     /** The variables that would override these stored names; empty if the store wins against the environment. */
@@ -113,11 +78,6 @@ record StartInputFinder(Schema schema, ConfigReadTracker reads, RaftConfigSource
                         .map(name -> StringUtil.replaceNonAlphanumericByUnderscores(ParsedName.of(name).withoutProfile())
                                 .toUpperCase(Locale.ROOT))
                         .distinct().toList();
-    }
-
-    private Optional<Property> winnerIn(StateWithTrial state, String plain) {
-        return Stream.concat(profiles.stream().map(it -> ParsedName.withProfile(it, plain)), Stream.of(plain))
-                .flatMap(name -> Stream.ofNullable(state.find(name))).findFirst();
     }
 
     /** A list or map may have its value in its elements. */

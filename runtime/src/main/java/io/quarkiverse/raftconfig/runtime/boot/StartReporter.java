@@ -101,6 +101,21 @@ final class StartReporter {
         }
     }
 
+    /**
+     * The start goes on after it has waited for a correction. Its outcome counts as that of another start, because a report is
+     * never corrected.
+     *
+     * @param revision of the values that the application reads first
+     */
+    synchronized void beginAgain(long revision) {
+        InstanceStart last = reported;
+        if (last != null) {
+            invalid = null;
+            open = newStart(last.build(), revision);
+            report(Outcome.OPEN);
+        }
+    }
+
     /** The application uses valid values now. Its start is judged like any other. */
     synchronized void hasRecovered() {
         invalid = null;

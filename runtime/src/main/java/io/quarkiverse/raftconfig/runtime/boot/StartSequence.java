@@ -16,6 +16,7 @@ import io.quarkiverse.raftconfig.cluster.ports.RaftStore;
 import io.quarkiverse.raftconfig.fleet.checks.QueryableApplication;
 import io.quarkiverse.raftconfig.fleet.checks.model.ApplicationBuild;
 import io.quarkiverse.raftconfig.fleet.checks.model.ChangeEffect;
+import io.quarkiverse.raftconfig.fleet.checks.model.StartInputs;
 import io.quarkiverse.raftconfig.fleet.followers.host.FollowerNode;
 import io.quarkiverse.raftconfig.fleet.restarts.Instance;
 import io.quarkiverse.raftconfig.messages.RaftConfigLog;
@@ -34,6 +35,7 @@ import io.quarkiverse.raftconfig.runtime.live.ReloadEnvironment;
 import io.quarkiverse.raftconfig.runtime.schema.DeclaredValueValidator;
 import io.quarkiverse.raftconfig.runtime.schema.HypotheticalConfig;
 import io.quarkiverse.raftconfig.runtime.schema.PropertyDependents;
+import io.quarkiverse.raftconfig.runtime.schema.QuarkusStartChecks;
 import io.quarkiverse.raftconfig.runtime.schema.Schema;
 import io.quarkiverse.raftconfig.runtime.settings.RaftConfigBuildTimeConfig;
 import io.quarkiverse.raftconfig.runtime.settings.ValidatedSettings;
@@ -65,7 +67,7 @@ import io.smallrye.config.SmallRyeConfigBuilder;
  *
  * <pre>
  * 1 startNode            no bean exists yet: a member opens its log, or a follower connects, and the start waits for values
- * 2 createSource         Quarkus builds the configuration, with the replicated properties as one source
+ * 2 createSource         waits for the correction of values that would end the start. Quarkus then builds the configuration
  * 3 configIsComplete     live values and log levels get each change
  * 4 analyzeApplication   finds out who reads which property, so that writes can be checked
  * 5 answerOtherNodes     other nodes can ask the application about new values
@@ -105,6 +107,8 @@ public final class StartSequence {
     private volatile @Nullable LocalRestart restart;
     private volatile @Nullable UnreadableSecrets unreadable;
     private volatile boolean canBeProbed;
+    /** Null before step 2. */
+    private volatile @Nullable Supplier<StartInputs> startInputs;
     /** Checks single values even if the configuration could not be built. Null before step 2. */
     private volatile @Nullable Function<Validator, DeclaredValueValidator> earlyChecks;
 
@@ -112,8 +116,12 @@ public final class StartSequence {
     public StartSequence(EmbeddedNode node) {
         this.node = node;
         this.settings = node.settings();
-        this.reporter = new StartReporter(node.fleet(), settings, node::later,
-                () -> hasSource() ? sourceParts().attempt().inputs() : null);
+        this.reporter = new StartReporter(node.fleet(), settings, node::later, this::startInputs);
+    }
+
+    private @Nullable StartInputs startInputs() {
+        Supplier<StartInputs> inputs = startInputs;
+        return inputs == null ? null : inputs.get();
     }
 
     /** Starts a node that has no application. */
@@ -167,19 +175,47 @@ public final class StartSequence {
      */
     public RaftConfigSource createSource(Schema schema, SmallRyeConfigBuilder builder, ConfigReadTracker reads,
             ConfigSourceContext context) {
-        ConfigBuilderSettings builderSettings = ConfigBuilderSettings.of(builder);
-        SourceSetup setup = SourceSetup.of(settings, schema, builderSettings, context);
+        SourceSetup setup = SourceSetup.of(settings, schema, ConfigBuilderSettings.of(builder), context);
         ApplicationStateProvider state = new ApplicationStateProvider(node.node(), node.encryption(), node::onNotifier,
                 node.startupValues());
         RaftConfigSource source = setup.createSource(state.values(), node.nameRules(), node.node(), node::onNotifier);
         var first = state.get();
+        reporter.begin(setup.build(), first.revision(), ThisProcess.firstRole(setup.isInitJob()));
+        if (awaitsCorrection(setup, source, reads, builder, first, state)) {
+            // A source remembers the elements that were removed since its creation.
+            source = setup.createSource(state.values(), node.nameRules(), node.node(), node::onNotifier);
+            first = state.get();
+            reporter.beginAgain(first.revision());
+        }
+        return useSource(setup, builder, reads, state, source, first);
+    }
+
+    private boolean awaitsCorrection(SourceSetup setup, RaftConfigSource source, ConfigReadTracker reads,
+            SmallRyeConfigBuilder builder, StateWithTrial first, ApplicationStateProvider state) {
+        if (first.properties().isEmpty() || !CorrectionWait.canSucceed(settings, node.node())) {
+            return false;
+        }
+        var inputs = new StartInputFinder(setup.schema(), reads, source, node.nameRules(), setup.profiles());
+        startInputs = () -> inputs.find(node.node().state().visible());
+        var checks = new QuarkusStartChecks(setup.schema(), builder, Thread.currentThread().getContextClassLoader());
+        var finder = new InvalidInputFinder(setup.schema(), source, setup.profiles(),
+                new ConfigPreview(setup.context(), source, setup.profiles())::value, checks::reject);
+        return new CorrectionWait(settings, node.node(), reporter, now -> finder.in(now, Set.of()), inputs::variablesOf)
+                .awaitValidValues(first, state);
+    }
+
+    /** @param first the state that the application reads first */
+    private RaftConfigSource useSource(SourceSetup setup, SmallRyeConfigBuilder builder, ConfigReadTracker reads,
+            ApplicationStateProvider state, RaftConfigSource source, StateWithTrial first) {
+        Schema schema = setup.schema();
+        ConfigSourceContext context = setup.context();
+        ConfigBuilderSettings builderSettings = ConfigBuilderSettings.of(builder);
         setup.warnOfUnmapped(first, node.status().nodeName());
         StartAttempt attempt = new StartAttempt(node.node(), node.lastStart(), first,
                 new StartInputFinder(schema, reads, source, node.nameRules(), setup.profiles()));
         SourceParts parts = new SourceParts(schema, builderSettings, reads, state, source, attempt,
                 ArcBeans.earlyPlaces(),
                 new SecretLogFilter(new ReadableSecrets(node, state, first.revision())::find, attempt::isOpen));
-        reporter.begin(setup.build(), first.revision(), ThisProcess.firstRole(setup.isInitJob()));
         // Before any extension connects with a wrong password.
         UnreadableSecrets secrets = unreadableSecrets(parts, setup.profiles(), context::getValue, context::iterateNames);
         canBeProbed = StartReadiness.canBeProbed(context);
@@ -188,6 +224,7 @@ public final class StartSequence {
         ClassLoader classes = Thread.currentThread().getContextClassLoader();
         earlyChecks = validator -> new DeclaredValueValidator(schema, ConfigBuilderSettings.withConvertersOf(builder, classes),
                 builderSettings, validator, classes);
+        startInputs = attempt::inputs;
         sourceParts = parts;
         parts.logFilter().install();
         return source;

@@ -138,7 +138,7 @@ record StartWait(ValidatedSettings settings, Node node, Mode mode, long startupT
     }
 
     /** @param what describes {@code stage}, for messages; a node without a state reports its own reason instead */
-    private void awaitOrStop(CompletionStage<Void> stage, Supplier<String> what, long timeoutMillis) {
+    void awaitOrStop(CompletionStage<Void> stage, Supplier<String> what, long timeoutMillis) {
         CompletableFuture<Void> awaited = stage.toCompletableFuture().copy();
         // Quarkus stops a process only after its start has finished, so a waiting start is ended here.
         Thread stopping = new Thread(() -> awaited.completeExceptionally(new CancellationException(

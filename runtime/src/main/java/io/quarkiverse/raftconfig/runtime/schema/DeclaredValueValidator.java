@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiFunction;
 import java.util.function.Predicate;
 
 import jakarta.validation.Validator;
@@ -31,7 +32,7 @@ public final class DeclaredValueValidator {
     private final Schema schema;
     private final CachedConverters asRead;
     private final CachedConverters withStrictBooleans;
-    private final ConstraintChecker constraints;
+    private final BiFunction<PropertyDeclaration, Object, List<CodedReason>> constraints;
     private final AllowedValues allowed;
     private final ConfigBuilderSettings builderSettings;
     private final boolean validatesUnknown;
@@ -59,10 +60,16 @@ public final class DeclaredValueValidator {
     public DeclaredValueValidator(Schema schema, SmallRyeConfig config, ConfigBuilderSettings builderSettings,
             Validator validator,
             ClassLoader application) {
+        this(schema, config, builderSettings, new ConstraintChecker(validator, application)::broken, application);
+    }
+
+    /** @param constraints returns those of a place that a converted value breaks */
+    DeclaredValueValidator(Schema schema, SmallRyeConfig config, ConfigBuilderSettings builderSettings,
+            BiFunction<PropertyDeclaration, Object, List<CodedReason>> constraints, ClassLoader application) {
         this.schema = schema;
         this.asRead = new CachedConverters(new ValueConversion(config, application, false));
         this.withStrictBooleans = new CachedConverters(new ValueConversion(config, application, true));
-        this.constraints = new ConstraintChecker(validator, application);
+        this.constraints = constraints;
         this.allowed = new AllowedValues(application);
         this.builderSettings = builderSettings;
         this.validatesUnknown = validatesUnknown(config);
@@ -200,7 +207,7 @@ public final class DeclaredValueValidator {
             return declaration.optional() ? List.of()
                     : List.of(mismatch(ReasonCode.VALUE_EMPTY, declaration));
         }
-        List<CodedReason> broken = constraints.broken(declaration, converted);
+        List<CodedReason> broken = constraints.apply(declaration, converted);
         // A mapping fails at the start, so the check of the next start rejects its value.
         if (!declaration.mapped() && !broken.isEmpty() && broken.getFirst().is(ReasonCode.CONSTRAINT_NOT_CHECKED)) {
             throwing.add(declaration);

@@ -299,14 +299,52 @@ class WrongValuesIT {
 
     @Test
     void aFailedStartDoesNotBlameOtherApplications() {
-        accepted(operator.patch("unchecked=accept", "%archive.hours.opens=many", "%billing.door.sign=own"));
+        accepted(operator.patch("unchecked=accept", "%archive.hours.holidays.easter.opens=10", "%billing.door.sign=own"));
 
         try (Replica archive = follower("archive", "archive-1")) {
             archive.start();
             soon().until(() -> !archive.isAlive());
 
-            assertThat(archive.logTail(100)).contains("RAFTCFG01226", "%archive.hours.opens").doesNotContain("%billing");
+            assertThat(archive.logTail(100)).contains("RAFTCFG01226", "%archive.hours.holidays.easter.opens")
+                    .doesNotContain("%billing");
         }
+    }
+
+    @Test
+    void aStartWaitsForTheCorrectionOfValuesThatQuarkusWouldReject() {
+        // given wrong types in a mapping, an injection and an expression, a broken constraint, and an overridden value
+        accepted(operator.patch("unchecked=accept", "%kiosk.hours.opens=many", "%kiosk.till.debit=many",
+                "%kiosk.drawer.time=many", "%kiosk.hours.holidays.easter.opens=10", "%kiosk.hours.holidays.easter.closes=25",
+                "%kiosk.till.credit=many"));
+        try (Replica kiosk = follower("kiosk", "kiosk-1")) {
+            kiosk.writeFile("config/application.properties", "drawer.opening=${drawer.time:0s}");
+            kiosk.set("TILL_CREDIT", "1");
+
+            // when an instance starts, then the store learns the names of the values that it would use
+            kiosk.start();
+            soon().until(() -> !invalidAtStartOf("kiosk").isEmpty());
+            assertThat(invalidAtStartOf("kiosk")).containsExactlyInAnyOrder("%kiosk.hours.opens", "%kiosk.till.debit",
+                    "%kiosk.drawer.time", "%kiosk.hours.holidays.easter.closes");
+
+            // when one of them is replaced by another wrong value, then that is reported too
+            accepted(operator.patch("unchecked=accept", "%kiosk.hours.opens=8", "%kiosk.till.debit=more", "%kiosk.drawer.time",
+                    "%kiosk.hours.holidays.easter.closes=12"));
+            soon().until(() -> invalidAtStartOf("kiosk"), List.of("%kiosk.till.debit")::equals);
+            soon().until(() -> kiosk.logTail(100), it -> it.contains("the stored value of %kiosk.till.debit."));
+            assertThat(kiosk.logTail(100)).doesNotContain("Installed features", "many");
+
+            // when all are valid, then the same process becomes ready with them, and the warning ends
+            accepted(operator.patch("unchecked=accept", "%kiosk.till.debit=1"));
+            kiosk.awaitReady(Cluster.START_TIMEOUT);
+            assertThat(kiosk.get("/probes/mapping").body()).isEqualTo("8");
+            soon().until(() -> !operator.get("applications").path("failedStarts").toString().contains("kiosk"));
+        }
+    }
+
+    private static List<String> invalidAtStartOf(String application) {
+        return operator.get("applications").path("failedStarts").valueStream()
+                .flatMap(it -> it.path("invalid").findValuesAsText("name").stream())
+                .filter(name -> name.startsWith("%" + application + ".")).toList();
     }
 
     private static Replica follower(String application, String id) {

@@ -30,6 +30,7 @@ class ReleaseIT {
     private static final Cluster CLUSTER = Cluster.of(ThreeReplicas.jar(), DIRECTORY, LongLimits.JVM, 3);
     private static final Followers FOLLOWERS = new Followers(CLUSTER, DIRECTORY, LongLimits.JVM);
     private static final Shell SHELL = new Shell(HOME);
+    private static final String STARTUP_TIMEOUT = "quarkus.raft-config.startup.timeout";
     private static final String KEY = Cluster.secret();
     private static final Replica LAST = CLUSTER.replicas().get(2);
 
@@ -77,9 +78,8 @@ class ReleaseIT {
         run("set tax.months 20 --and catalog.vat-rate=high --accept unknown");
         List.of("1", "2", "3", "4", "5").forEach(it -> run("set shop.discount-percent " + it));
 
-        // when the first replica of that version fails
-        LAST.stop();
-        LAST.useApp(Path.of(ThreeReplicas.required("cluster.next-version")));
+        // when the first replica of that version has waited in vain for a correction
+        useNextVersionWithLittlePatience();
         try {
             LAST.start();
             soon().atMost(Cluster.START_TIMEOUT).until(() -> !LAST.isAlive());
@@ -94,6 +94,7 @@ class ReleaseIT {
             assertThat(offers).hasSize(2).allMatch(it -> it.startsWith("raft-config set "));
 
             // when they are run as printed, then it starts
+            LAST.set(STARTUP_TIMEOUT, Cluster.START_TIMEOUT.toSeconds() + "s");
             offers.forEach(it -> SHELL.runChecked(it.replace("VALUE", "12")).success());
             assertThat(run("status")).doesNotContain("It can't use");
             CLUSTER.start();
@@ -101,14 +102,46 @@ class ReleaseIT {
             // and a name that one of two builds reads is not listed
             assertThat(run("status")).doesNotContain("no running build reads");
         } finally {
-            LAST.stop();
-            LAST.useApp(ThreeReplicas.jar());
+            useFirstVersion();
         }
 
         // and the earlier version starts with the name that it does not know
         CLUSTER.start();
         soon().until(() -> run("status"),
                 it -> it.contains("Stored values that no running build reads: catalog.vat-rate, tax.months\n"));
+    }
+
+    @Test
+    void aReplicaOfANewReleaseWaitsForAValueOfItsType() {
+        // given a value that the next version can't convert
+        run("set tax.months many --accept unknown --await");
+        LAST.stop();
+        LAST.useApp(Path.of(ThreeReplicas.required("cluster.next-version")));
+        try {
+            // when its first replica starts, then the status names the value, and the log a way out without other replicas
+            LAST.start();
+            soon().atMost(Cluster.START_TIMEOUT).until(() -> run("status"), it -> it.contains("stored value of tax.months."));
+            soon().until(() -> LAST.logTail(20), it -> it.contains("environment variable TAX_MONTHS"));
+
+            // when it is corrected through another replica, then that process becomes ready
+            run("set tax.months 6 --accept unknown");
+            LAST.awaitReady(Cluster.START_TIMEOUT);
+            assertThat(LAST.logTail(100)).contains("due every 6 months");
+        } finally {
+            useFirstVersion();
+        }
+    }
+
+    private static void useNextVersionWithLittlePatience() {
+        LAST.stop();
+        LAST.useApp(Path.of(ThreeReplicas.required("cluster.next-version")));
+        LAST.set(STARTUP_TIMEOUT, "15s");
+    }
+
+    private static void useFirstVersion() {
+        LAST.stop();
+        LAST.useApp(ThreeReplicas.jar());
+        LAST.set(STARTUP_TIMEOUT, Cluster.START_TIMEOUT.toSeconds() + "s");
     }
 
     @Test
@@ -125,8 +158,7 @@ class ReleaseIT {
     @Test
     void aSecretOfTheWrongTypeIsNamedWithoutItsValue() {
         SHELL.runChecked("echo hunter | raft-config set tax.months --stdin --secret --accept unknown --await").success();
-        LAST.stop();
-        LAST.useApp(Path.of(ThreeReplicas.required("cluster.next-version")));
+        useNextVersionWithLittlePatience();
         try {
             // The first start may end before it is connected. The second one waits for the others.
             for (int start = 0; start < 2; start++) {
@@ -137,8 +169,7 @@ class ReleaseIT {
             assertThat(LAST.log()).content().contains("It can't use the stored value of tax.months.").doesNotContain("hunter");
             soon().until(() -> run("status"), it -> it.contains("To correct it: raft-config set tax.months --stdin"));
         } finally {
-            LAST.stop();
-            LAST.useApp(ThreeReplicas.jar());
+            useFirstVersion();
         }
     }
 
