@@ -479,8 +479,8 @@ public interface RaftConfigLog extends BasicLogger {
     void startsWithEndedValues(String nodeId, String reason);
 
     @LogMessage(level = Logger.Level.WARN)
-    @Message(id = 1227, value = "Node %s listens on port %d (quarkus.raft-config.peer.port), but "
-            + "quarkus.raft-config.members says %s. Other nodes can't connect to it, unless something forwards that port.")
+    @Message(id = 1227, value = "Node %s has the peer port %d (quarkus.raft-config.peer.port), but "
+            + "quarkus.raft-config.members says %s. Other nodes can't connect to it there, unless something forwards that port.")
     void otherPortListed(String nodeId, int port, String listed);
 
     @LogMessage(level = Logger.Level.WARN)

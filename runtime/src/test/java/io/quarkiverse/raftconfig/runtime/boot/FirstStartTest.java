@@ -53,14 +53,16 @@ class FirstStartTest {
     }
 
     @Test
-    void saysThatItListensOnAnotherPortThanMembersSay() {
+    void saysThatItHasAnotherPortThanMembersSay() {
         int port = Ports.free();
         try (Logged logged = Logged.forOperators();
                 EmbeddedNode node = start(LaunchMode.NORMAL, Map.of("node-id", "a", "members", "a=localhost:1",
                         "peer.port", String.valueOf(port)))) {
             assertThat(((MemberStatus) node.status()).voters()).isEqualTo(1);
             assertThat(logged.messages()).anySatisfy(
-                    it -> assertThat(it).contains("port " + port, "quarkus.raft-config.members says localhost:1"));
+                    it -> assertThat(it).contains("port " + port, "quarkus.raft-config.members says localhost:1")
+                            // A cluster of one opens no port.
+                            .doesNotContain("listens"));
         }
     }
 
