@@ -49,7 +49,7 @@ import io.smallrye.config.SmallRyeConfig;
  * constructor may be waiting for this very thread.
  */
 public final class ConfigScopeContext implements InjectableContext {
-    private static final ThreadLocal<@Nullable ReloadCycle> OF_THREAD = new ThreadLocal<>();
+    private static final ScopedValue<ReloadCycle> OF_THREAD = ScopedValue.newInstance();
 
     private final ReplacedInstances replaced = new ReplacedInstances();
     private final NonReloadableBeans nonReloadable = new NonReloadableBeans();
@@ -284,23 +284,16 @@ public final class ConfigScopeContext implements InjectableContext {
     }
 
     private Map<Contextual<?>, BeanSlot> run(ReloadCycle cycle) {
-        ReloadCycle outer = OF_THREAD.get();
-        OF_THREAD.set(cycle);
         cycles.incrementAndGet();
         try {
-            return cycle.run();
+            return ScopedValue.where(OF_THREAD, cycle).call(cycle::run);
         } finally {
             cycles.decrementAndGet();
-            if (outer == null) {
-                OF_THREAD.remove();
-            } else {
-                OF_THREAD.set(outer);
-            }
         }
     }
 
     private @Nullable ReloadCycle cycle() {
-        return cycles.get() == 0 ? null : OF_THREAD.get();
+        return cycles.get() != 0 && OF_THREAD.isBound() ? OF_THREAD.get() : null;
     }
 
     private void publish(ReloadCycle cycle, Map<Contextual<?>, BeanSlot> result) {

@@ -36,6 +36,7 @@ import io.quarkus.runtime.Application;
  * keep.
  */
 final class KeptValueTracker {
+    /** Not a scoped value, because a creation begins in one call of an interceptor and ends in another. */
     private static final ThreadLocal<@Nullable Keeper> OF_THREAD = new ThreadLocal<>();
 
     private final ConfigScopeContext context;

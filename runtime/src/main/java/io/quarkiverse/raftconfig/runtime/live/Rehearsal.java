@@ -25,7 +25,7 @@ import io.smallrye.config.SmallRyeConfig;
  */
 final class Rehearsal {
 
-    private static final ThreadLocal<@Nullable Rehearsal> OF_THREAD = new ThreadLocal<>();
+    private static final ScopedValue<Rehearsal> OF_THREAD = ScopedValue.newInstance();
     /** Usually no thread rehearses, and a call of a bean does not need {@link #OF_THREAD}. */
     private static final AtomicInteger THREADS = new AtomicInteger();
 
@@ -59,23 +59,21 @@ final class Rehearsal {
     }
 
     static @Nullable Rehearsal ofThisThread() {
-        return THREADS.get() == 0 ? null : OF_THREAD.get();
+        return THREADS.get() != 0 && OF_THREAD.isBound() ? OF_THREAD.get() : null;
     }
 
     Result create(InjectableBean<?> bean) {
         RecordedInputs own = newInputs();
         String reason = null;
         inputsOfMappings.clear();
-        OF_THREAD.set(this);
         THREADS.incrementAndGet();
         try {
-            own.rehearse(state, () -> createAndDestroy(bean));
+            ScopedValue.where(OF_THREAD, this).run(() -> own.rehearse(state, () -> createAndDestroy(bean)));
         } catch (Throwable e) {
             // Generated code also throws checked exceptions.
             reason = ReloadFailure.reason(e);
         } finally {
             THREADS.decrementAndGet();
-            OF_THREAD.remove();
         }
         List<RecordedInputs> inputs = new ArrayList<>(inputsOfMappings);
         inputs.add(own);

@@ -15,20 +15,15 @@ import org.jspecify.annotations.Nullable;
  */
 record ConversionLog(@Nullable Filter next) implements Filter {
     private static final String CATEGORY = "io.smallrye.config";
-    private static final ThreadLocal<Boolean> IS_MUTED = new ThreadLocal<>();
+    private static final ScopedValue<Boolean> IS_MUTED = ScopedValue.newInstance();
 
     /** Calls {@code work}, and drops the lines that SmallRye Config logs on this thread meanwhile. */
     static <T> T muting(Supplier<T> work) {
-        if (IS_MUTED.get() != null) {
+        if (IS_MUTED.isBound()) {
             return work.get();
         }
         install();
-        IS_MUTED.set(true);
-        try {
-            return work.get();
-        } finally {
-            IS_MUTED.remove();
-        }
+        return ScopedValue.where(IS_MUTED, true).call(work::get);
     }
 
     private static void install() {
@@ -41,6 +36,6 @@ record ConversionLog(@Nullable Filter next) implements Filter {
 
     @Override
     public boolean isLoggable(LogRecord line) {
-        return IS_MUTED.get() == null && (next == null || next.isLoggable(line));
+        return !IS_MUTED.isBound() && (next == null || next.isLoggable(line));
     }
 }

@@ -44,8 +44,8 @@ public final class ConfigReadTracker implements ConfigSourceInterceptor {
     /** What an entry takes besides its name. */
     private static final int ENTRY_CHARACTERS = 100;
 
-    /** Set while this extension itself reads. */
-    private static final ThreadLocal<@Nullable Boolean> OWN = new ThreadLocal<>();
+    /** Bound while this extension itself reads. */
+    private static final ScopedValue<Boolean> OWN = ScopedValue.newInstance();
 
     private final Map<String, Seen> seen = new ConcurrentHashMap<>();
     private final Queue<String> pending = new ConcurrentLinkedQueue<>();
@@ -67,13 +67,7 @@ public final class ConfigReadTracker implements ConfigSourceInterceptor {
 
     /** Calls {@code reader} on this thread. Its reads are not those of the application. */
     public static <T> T unseen(Supplier<T> reader) {
-        Boolean outer = OWN.get();
-        OWN.set(true);
-        try {
-            return reader.get();
-        } finally {
-            OWN.set(outer);
-        }
+        return ScopedValue.where(OWN, true).call(reader::get);
     }
 
     @Override
@@ -104,7 +98,7 @@ public final class ConfigReadTracker implements ConfigSourceInterceptor {
     void saw(String name, @Nullable ConfigValue value) {
         Seen known = seen.get(name);
         boolean counts = known == null ? !overflowed && mayMatter(name, value) : known.later.get() < MANY;
-        if (counts && OWN.get() == null && !RaftConfigSource.isReading()) {
+        if (counts && !OWN.isBound() && !RaftConfigSource.isReading()) {
             count(name, known, value);
         }
     }

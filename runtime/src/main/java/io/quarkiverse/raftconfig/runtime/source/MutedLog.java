@@ -21,7 +21,7 @@ import io.quarkus.bootstrap.logging.InitialConfigurator;
  */
 public record MutedLog(@Nullable Filter next) implements Filter {
 
-    private static final ThreadLocal<Boolean> IS_MUTED = new ThreadLocal<>();
+    private static final ScopedValue<Boolean> IS_MUTED = ScopedValue.newInstance();
     /** Guarded by the class, like the next one. */
     private static final IdentityHashMap<Handler, MutedLog> INSTALLED = new IdentityHashMap<>();
     private static int threads;
@@ -29,11 +29,9 @@ public record MutedLog(@Nullable Filter next) implements Filter {
     /** Calls {@code work}, and drops what it logs on this thread. */
     public static <T> T during(Supplier<T> work) {
         install();
-        IS_MUTED.set(true);
         try {
-            return work.get();
+            return ScopedValue.where(IS_MUTED, true).call(work::get);
         } finally {
-            IS_MUTED.remove();
             uninstall();
         }
     }
@@ -72,6 +70,6 @@ public record MutedLog(@Nullable Filter next) implements Filter {
 
     @Override
     public boolean isLoggable(LogRecord line) {
-        return IS_MUTED.get() == null && (next == null || next.isLoggable(line));
+        return !IS_MUTED.isBound() && (next == null || next.isLoggable(line));
     }
 }
