@@ -92,19 +92,21 @@ final class ObjectSnapshot {
         Class<?> type = object instanceof Subclass ? object.getClass().getSuperclass() : object.getClass();
         if (isOwned.test(type)) {
             fieldsOf(type).forEach(it -> content.put(it, read(it, object)));
-        } else if (object instanceof Map<?, ?> map) {
-            map.forEach(content::put);
-        } else if (object instanceof Collection<?> elements) {
+            return content;
+        }
+        switch (object) {
+            case Map<?, ?> map -> map.forEach(content::put);
             // Unlike toArray(), this notices a change by another thread.
-            elements.forEach(it -> content.put(content.size(), it));
-        } else if (object instanceof Optional<?> optional) {
-            optional.ifPresent(it -> content.put(0, it));
-        } else if (type.isArray()) {
-            for (int i = 0; i < Array.getLength(object); i++) {
-                content.put(i, Array.get(object, i));
+            case Collection<?> elements -> elements.forEach(it -> content.put(content.size(), it));
+            case Optional<?> optional -> optional.ifPresent(it -> content.put(0, it));
+            case Object array when type.isArray() -> {
+                for (int i = 0; i < Array.getLength(array); i++) {
+                    content.put(i, Array.get(array, i));
+                }
             }
-        } else {
-            return null;
+            default -> {
+                return null;
+            }
         }
         return content;
     }

@@ -32,19 +32,15 @@ public record ValueType(String raw, List<ValueType> arguments) {
     }
 
     public static ValueType of(Type type) {
-        if (type instanceof Class<?> raw) {
-            return raw.isArray() ? of(raw.getComponentType()).array() : of(raw.getName());
-        } else if (type instanceof ParameterizedType generic) {
-            return new ValueType(of(generic.getRawType()).raw,
+        return switch (type) {
+            case Class<?> raw -> raw.isArray() ? of(raw.getComponentType()).array() : of(raw.getName());
+            case ParameterizedType generic -> new ValueType(of(generic.getRawType()).raw,
                     Stream.of(generic.getActualTypeArguments()).map(ValueType::of).toList());
-        } else if (type instanceof GenericArrayType array) {
-            return of(array.getGenericComponentType()).array();
-        } else if (type instanceof WildcardType wildcard) {
-            return of(wildcard.getUpperBounds()[0]);
-        } else if (type instanceof TypeVariable<?> variable) {
-            return of(variable.getBounds()[0]);
-        }
-        throw new AssertionError("unhandled type: " + type);
+            case GenericArrayType array -> of(array.getGenericComponentType()).array();
+            case WildcardType wildcard -> of(wildcard.getUpperBounds()[0]);
+            case TypeVariable<?> variable -> of(variable.getBounds()[0]);
+            default -> throw new IllegalArgumentException("not a type of the Java language: " + type);
+        };
     }
 
     public static ValueType parse(String text) {

@@ -175,11 +175,19 @@ public final class OutdatedValueFinder {
         noteCreatedSinceLastChange();
         SortedSet<String> places = new TreeSet<>();
         for (PropertyReader reader : readers.of(name)) {
-            if (reader instanceof PropertyReader.Keeping keeping && hasOtherValue(keeping, name, stored.get())) {
-                places.add(keeping.place());
-            } else if (reader instanceof PropertyReader.MayKeep mayKeep
-                    && differs(compared(mayKeep.name(), name), mayKeep.kept().seen(), false, stored.get())) {
-                places.add(mayKeep.kept().place());
+            switch (reader) {
+                case PropertyReader.Keeping keeping -> {
+                    if (hasOtherValue(keeping, name, stored.get())) {
+                        places.add(keeping.place());
+                    }
+                }
+                case PropertyReader.MayKeep(String read, KeptValues kept) -> {
+                    if (differs(compared(read, name), kept.seen(), false, stored.get())) {
+                        places.add(kept.place());
+                    }
+                }
+                case PropertyReader.Anonymous _,PropertyReader.Early _ -> {
+                }
             }
         }
         return places;

@@ -47,17 +47,14 @@ sealed interface PropertyReader {
 
     /** When this reader gets a new value. */
     default ChangeEffect effect(boolean isHeld) {
-        if (this == Anonymous.ASKING) {
-            return ChangeEffect.LIVE;
-        } else if (this == Anonymous.MADE_LIVE) {
-            return isHeld ? ChangeEffect.RESTART : ChangeEffect.LIVE;
-        } else if (this instanceof Keeping || this == Anonymous.UNCERTAIN) {
-            return ChangeEffect.RESTART;
-        } else if (this instanceof MayKeep || this instanceof Early) {
+        return switch (this) {
+            case Anonymous.ASKING -> ChangeEffect.LIVE;
+            case Anonymous.MADE_LIVE -> isHeld ? ChangeEffect.RESTART : ChangeEffect.LIVE;
+            case Anonymous.UNCERTAIN -> ChangeEffect.RESTART;
+            case Keeping _ -> ChangeEffect.RESTART;
             // A kept value does not count as a use: the reader from which it came does. An early reader never gets a stored value.
-            return ChangeEffect.UNUSED;
-        }
-        throw new AssertionError("unhandled reader: " + this);
+            case MayKeep _,Early _ -> ChangeEffect.UNUSED;
+        };
     }
 
     default boolean keepsValue() {
