@@ -1,5 +1,6 @@
 package io.quarkiverse.raftconfig.runtime;
 
+import io.quarkiverse.raftconfig.runtime.live.BeanFindings;
 import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
@@ -53,39 +54,14 @@ public class RaftConfigRecorder {
         shutdown.addLastShutdownTask(RaftConfigHolder::stop);
     }
 
-    /** Recorded at static init. See {@link ConfigScopeContext#listNames}. */
-    public void beansListNames(Set<String> identifiers) {
-        ConfigScopeContext.ofApplication().listNames(identifiers);
+    /** Recorded at static init, for an application with live beans. */
+    public void useFindings(BeanFindings findings) {
+        ConfigScopeContext.ofApplication().use(findings);
     }
 
     /** Recorded at static init. See {@link BeanRehearser#use}. */
     public void rehearseBeans(Set<String> identifiers, Set<String> needingInstance, boolean injectsAnyNames) {
         Arc.container().instance(BeanRehearser.class).get().use(identifiers, needingInstance, injectsAnyNames);
-    }
-
-    /** Recorded at static init. See {@link ConfigScopeContext#setApplicationPackages}. */
-    public void setApplicationPackages(Set<String> packages) {
-        ConfigScopeContext.ofApplication().setApplicationPackages(packages);
-    }
-
-    /** Recorded at static init. See {@link ConfigScopeContext#setOwnedClasses}. */
-    public void setOwnedClasses(Set<String> names) {
-        ConfigScopeContext.ofApplication().setOwnedClasses(names);
-    }
-
-    /** Recorded at static init. See {@link ConfigScopeContext#holdFromTheStart}. */
-    public void holdFromTheStart(Map<String, List<String>> prefixesByPlace) {
-        ConfigScopeContext.ofApplication().holdFromTheStart(prefixesByPlace);
-    }
-
-    /** Recorded at static init. See {@link ConfigScopeContext#setReadTogether}. */
-    public void setReadTogether(Map<String, List<String>> prefixesByPlace) {
-        ConfigScopeContext.ofApplication().setReadTogether(prefixesByPlace);
-    }
-
-    /** Recorded at static init. See {@link ConfigScopeContext#setNarrowCalls}. */
-    public void setNarrowCalls(Map<String, List<String>> prefixesByCall) {
-        ConfigScopeContext.ofApplication().setNarrowCalls(prefixesByCall);
     }
 
     /** Only for an application with an HTTP server. See {@link HttpRequestObserver#ignore}. */

@@ -3,7 +3,6 @@ package io.quarkiverse.raftconfig.deployment.beans;
 import java.lang.reflect.Modifier;
 import java.util.List;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -23,7 +22,6 @@ import org.jboss.jandex.Type;
 import io.quarkiverse.raftconfig.ConfigScoped;
 import io.quarkiverse.raftconfig.deployment.RaftConfigEnabled;
 import io.quarkiverse.raftconfig.runtime.LiveLifecycle;
-import io.quarkiverse.raftconfig.runtime.RaftConfigRecorder;
 import io.quarkiverse.raftconfig.runtime.live.ConfigScopeContext;
 import io.quarkiverse.raftconfig.runtime.live.CountsCalls;
 import io.quarkiverse.raftconfig.runtime.live.LiveMappings;
@@ -33,7 +31,6 @@ import io.quarkiverse.raftconfig.runtime.settings.RaftConfigBuildTimeConfig;
 import io.quarkiverse.raftconfig.runtime.settings.RaftConfigBuildTimeConfig.Live;
 import io.quarkus.arc.deployment.AdditionalBeanBuildItem;
 import io.quarkus.arc.deployment.AnnotationsTransformerBuildItem;
-import io.quarkus.arc.deployment.BeanContainerBuildItem;
 import io.quarkus.arc.deployment.BeanDiscoveryFinishedBuildItem;
 import io.quarkus.arc.deployment.ContextRegistrationPhaseBuildItem;
 import io.quarkus.arc.deployment.ContextRegistrationPhaseBuildItem.ContextConfiguratorBuildItem;
@@ -47,9 +44,6 @@ import io.quarkus.arc.processor.DotNames;
 import io.quarkus.arc.processor.ObserverInfo;
 import io.quarkus.deployment.annotations.BuildProducer;
 import io.quarkus.deployment.annotations.BuildStep;
-import io.quarkus.deployment.annotations.Consume;
-import io.quarkus.deployment.annotations.ExecutionTime;
-import io.quarkus.deployment.annotations.Record;
 import io.quarkus.deployment.builditem.CombinedIndexBuildItem;
 import io.quarkus.deployment.builditem.ConfigClassBuildItem;
 import io.quarkus.runtime.Startup;
@@ -61,7 +55,7 @@ public final class ConfigScopeProcessor {
     static final int LAST = AnnotationTransformation.DEFAULT_PRIORITY_VALUE - 500;
     private static final int FIRST = Integer.MAX_VALUE;
 
-    private static boolean isUsed(RaftConfigBuildTimeConfig config, CombinedIndexBuildItem index) {
+    static boolean isUsed(RaftConfigBuildTimeConfig config, CombinedIndexBuildItem index) {
         return config.live().isPresent() || !index.getIndex().getAnnotations(SCOPE).isEmpty();
     }
 
@@ -106,19 +100,6 @@ public final class ConfigScopeProcessor {
                         && JandexTypes.withSuperclasses(it.declaration().asClass(), classes)
                                 .anyMatch(type -> type.hasAnnotation(PreDestroy.class)))
                 .transform(it -> it.add(CountsCalls.class))));
-    }
-
-    /** Such a bean depends on which names there are. */
-    @BuildStep(onlyIf = RaftConfigEnabled.class)
-    @Record(ExecutionTime.STATIC_INIT)
-    @Consume(BeanContainerBuildItem.class)
-    void beansThatListNames(RaftConfigRecorder recorder, ValidationPhaseBuildItem phase, CombinedIndexBuildItem index) {
-        ConfigCallFinder calls = new ConfigCallFinder(index.getIndex());
-        Set<String> beans = phase.getContext().beans().withScope(SCOPE).stream().filter(calls::listsNames)
-                .map(BeanInfo::getIdentifier).collect(Collectors.toCollection(TreeSet::new));
-        if (!beans.isEmpty()) {
-            recorder.beansListNames(beans);
-        }
     }
 
     /** Only the first instance would be initialized. The setting {@code live} allows only observers that just log. */

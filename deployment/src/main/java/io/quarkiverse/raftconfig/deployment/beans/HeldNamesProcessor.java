@@ -1,9 +1,6 @@
 package io.quarkiverse.raftconfig.deployment.beans;
 
 import java.lang.reflect.Modifier;
-import java.util.List;
-import java.util.TreeSet;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import jakarta.enterprise.context.RequestScoped;
@@ -21,30 +18,22 @@ import org.jboss.jandex.MethodInfo;
 
 import io.quarkiverse.raftconfig.ConfigScoped;
 import io.quarkiverse.raftconfig.deployment.RaftConfigEnabled;
-import io.quarkiverse.raftconfig.runtime.RaftConfigRecorder;
 import io.quarkiverse.raftconfig.runtime.extensions.HeldValueInjection;
 import io.quarkiverse.raftconfig.runtime.live.MayKeepValues;
 import io.quarkiverse.raftconfig.runtime.settings.RaftConfigBuildTimeConfig;
-import io.quarkiverse.raftconfig.runtime.settings.RaftConfigBuildTimeConfig.Live;
 import io.quarkus.arc.deployment.AdditionalBeanBuildItem;
 import io.quarkus.arc.deployment.AnnotationsTransformerBuildItem;
-import io.quarkus.arc.deployment.BeanContainerBuildItem;
 import io.quarkus.arc.deployment.BeanDiscoveryFinishedBuildItem;
 import io.quarkus.arc.deployment.ConfigBuildStep;
 import io.quarkus.arc.deployment.SyntheticBeanBuildItem;
-import io.quarkus.arc.deployment.ValidationPhaseBuildItem;
 import io.quarkus.arc.processor.DotNames;
 import io.quarkus.arc.processor.InjectionPointInfo;
 import io.quarkus.deployment.annotations.BuildProducer;
 import io.quarkus.deployment.annotations.BuildStep;
 import io.quarkus.deployment.annotations.BuildSteps;
-import io.quarkus.deployment.annotations.Consume;
-import io.quarkus.deployment.annotations.ExecutionTime;
-import io.quarkus.deployment.annotations.Record;
 import io.quarkus.deployment.builditem.CombinedIndexBuildItem;
-import io.quarkus.deployment.builditem.ConfigClassBuildItem;
 
-/** Finds out which places keep values that the setting {@code live} has made live, and holds them with {@code live=safe}. */
+/** Marks the code that may keep values that the setting {@code live} has made live. With {@code live=safe}, it holds them. */
 @BuildSteps(onlyIf = RaftConfigEnabled.class)
 public final class HeldNamesProcessor {
     static final DotName CONFIG_PROPERTY = DotName.createSimple(ConfigProperty.class);
@@ -70,59 +59,6 @@ public final class HeldNamesProcessor {
         transformers.produce(new AnnotationsTransformerBuildItem(AnnotationTransformation.forMethods().priority(PRIORITY)
                 .when(it -> canBeIntercepted(it.declaration().asMethod(), application) && hasKeptResult(it))
                 .transform(it -> it.add(binding(it)))));
-    }
-
-    @BuildStep
-    @Record(ExecutionTime.STATIC_INIT)
-    @Consume(BeanContainerBuildItem.class)
-    void applicationPackages(RaftConfigBuildTimeConfig config, RaftConfigRecorder recorder, CombinedIndexBuildItem index) {
-        if (config.live().isPresent()) {
-            recorder.setApplicationPackages(
-                    index.getIndex().getKnownClasses().stream().filter(it -> !ReloadableClassCheck.isLibrary(it))
-                            .map(it -> DotNames.packagePrefix(it.name()))
-                            .collect(Collectors.toCollection(TreeSet::new)));
-        }
-    }
-
-    /** A non-reloadable bean may be created at any time. So what it reads from a mapping is held from the start. */
-    @BuildStep
-    @Record(ExecutionTime.STATIC_INIT)
-    @Consume(BeanContainerBuildItem.class)
-    void knownMappingCalls(RaftConfigBuildTimeConfig config, RaftConfigRecorder recorder, CombinedIndexBuildItem index,
-            ValidationPhaseBuildItem phase, NonReloadableBeansBuildItem nonReloadable, List<ConfigClassBuildItem> classes) {
-        if (config.holdsNames()) {
-            recorder.holdFromTheStart(
-                    new MappingCallFinder(index.getIndex(), phase.getContext().beans().collect(), nonReloadable,
-                            classes.stream().filter(ConfigScopeProcessor::canBeLive).toList()).prefixesByPlace());
-        }
-    }
-
-    /** A kept value needs a restart with each setting. A loop only needs one because its number is held. */
-    @BuildStep
-    @Record(ExecutionTime.STATIC_INIT)
-    @Consume(BeanContainerBuildItem.class)
-    void firstCallsAndLoops(RaftConfigBuildTimeConfig config, RaftConfigRecorder recorder, CombinedIndexBuildItem index,
-            ValidationPhaseBuildItem phase, NonReloadableBeansBuildItem nonReloadable) {
-        if (!config.makesLive(Live.BEANS) && !config.makesLive(Live.MAPPINGS)) {
-            return;
-        }
-        LiveReadFinder reads = new LiveReadFinder(new ApplicationCode(index.getIndex()), phase.getContext().beans().collect(),
-                nonReloadable);
-        recorder.holdFromTheStart(new FirstCallFinder(reads).prefixesByPlace());
-        if (config.holdsNames()) {
-            recorder.holdFromTheStart(new LoopReadFinder(reads).namesByPlace());
-        }
-    }
-
-    @BuildStep
-    @Record(ExecutionTime.STATIC_INIT)
-    @Consume(BeanContainerBuildItem.class)
-    void narrowCalls(RaftConfigBuildTimeConfig config, RaftConfigRecorder recorder, CombinedIndexBuildItem index,
-            ValidationPhaseBuildItem phase) {
-        if (config.live().isPresent()) {
-            recorder.setNarrowCalls(new NarrowCallFinder(new ApplicationCode(index.getIndex()))
-                    .prefixesByCall(phase.getContext().beans().withScope(ConfigScopeProcessor.SCOPE).classBeans().stream()));
-        }
     }
 
     private static boolean canBeIntercepted(ClassInfo type, IndexView application) {

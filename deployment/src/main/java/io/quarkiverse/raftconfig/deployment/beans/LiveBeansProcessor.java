@@ -26,12 +26,10 @@ import org.jboss.logging.Logger;
 import io.quarkiverse.raftconfig.ConfigScoped;
 import io.quarkiverse.raftconfig.deployment.RaftConfigEnabled;
 import io.quarkiverse.raftconfig.messages.RaftConfigLog;
-import io.quarkiverse.raftconfig.runtime.RaftConfigRecorder;
 import io.quarkiverse.raftconfig.runtime.live.NonReloadableBeans;
 import io.quarkiverse.raftconfig.runtime.settings.RaftConfigBuildTimeConfig;
 import io.quarkiverse.raftconfig.runtime.settings.RaftConfigBuildTimeConfig.Live;
 import io.quarkus.arc.deployment.AnnotationsTransformerBuildItem;
-import io.quarkus.arc.deployment.BeanContainerBuildItem;
 import io.quarkus.arc.deployment.ValidationPhaseBuildItem;
 import io.quarkus.arc.processor.BeanInfo;
 import io.quarkus.arc.processor.BuildExtension;
@@ -40,9 +38,6 @@ import io.quarkus.arc.processor.DotNames;
 import io.quarkus.deployment.annotations.BuildProducer;
 import io.quarkus.deployment.annotations.BuildStep;
 import io.quarkus.deployment.annotations.BuildSteps;
-import io.quarkus.deployment.annotations.Consume;
-import io.quarkus.deployment.annotations.ExecutionTime;
-import io.quarkus.deployment.annotations.Record;
 import io.quarkus.deployment.builditem.CombinedIndexBuildItem;
 import io.quarkus.deployment.builditem.ConfigClassBuildItem;
 import io.quarkus.deployment.builditem.GeneratedResourceBuildItem;
@@ -139,13 +134,11 @@ public final class LiveBeansProcessor {
 
     /** A new instance gets what other code has changed in the old one. That needs the fields of all that an instance owns. */
     @BuildStep
-    @Record(ExecutionTime.STATIC_INIT)
-    @Consume(BeanContainerBuildItem.class)
-    void ownedClasses(RaftConfigBuildTimeConfig config, RaftConfigRecorder recorder, CombinedIndexBuildItem index,
+    OwnedClassesBuildItem ownedClasses(RaftConfigBuildTimeConfig config, CombinedIndexBuildItem index,
             ValidationPhaseBuildItem phase, NonReloadableBeansBuildItem nonReloadable, List<ConfigClassBuildItem> mappings,
             BuildProducer<ReflectiveClassBuildItem> reflection) {
         if (config.live().isEmpty()) {
-            return;
+            return new OwnedClassesBuildItem(Set.of());
         }
         List<ClassInfo> ofBeans = phase.getContext().beans().classBeans().stream()
                 .filter(it -> hasScopeFromSetting(it, index.getIndex()) && !nonReloadable.isNonReloadable(it))
@@ -154,11 +147,11 @@ public final class LiveBeansProcessor {
         Set<String> owned = mappings.stream().filter(ConfigScopeProcessor::canBeLive)
                 .flatMap(it -> it.getGeneratedClasses().stream()).collect(Collectors.toCollection(TreeSet::new));
         ofBeans.forEach(it -> owned.add(it.name().toString()));
-        recorder.setOwnedClasses(owned);
         Stream<String> superclasses = ofBeans.stream()
                 .flatMap(it -> JandexTypes.withSuperclasses(it, index.getComputingIndex())).map(it -> it.name().toString());
         reflection.produce(ReflectiveClassBuildItem.builder(Stream.concat(owned.stream(), superclasses).distinct().toList())
                 .fields().reason(LiveBeansProcessor.class.getName()).build());
+        return new OwnedClassesBuildItem(owned);
     }
 
     private static boolean hasScopeFromSetting(BeanInfo bean, IndexView index) {

@@ -12,7 +12,7 @@ import io.quarkus.runtime.StartupEvent;
 
 /**
  * Finds out which values the caller of a live bean or mapping can keep. ArC passes neither the called method nor its caller to
- * the scope, but the call stack shows both. The build has found what the callers do with the results. Thread-safe.
+ * the scope, but the call stack shows both. The build has found what the callers do with the results.
  */
 public final class CallSites {
     /** Without hidden frames, the call of a method reference would count as one by the method that runs it. */
@@ -22,10 +22,7 @@ public final class CallSites {
     /** A call has two frames in the proxy, or three with a bridge method. */
     private static final int FRAMES_MAX = 4;
 
-    /** By {@link #key}, for the callers that can keep less than the called method returns. */
-    private volatile Map<String, List<String>> narrow = Map.of();
-
-    CallSites() {
+    private CallSites() {
     }
 
     /** Identifies the calls of a method of {@code bean} by a method of {@code caller}. */
@@ -33,15 +30,13 @@ public final class CallSites {
         return caller + "#" + callingMethod + ">" + bean + "#" + calledMethod;
     }
 
-    void setNarrow(Map<String, List<String>> prefixesByCall) {
-        narrow = prefixesByCall;
-    }
-
     /**
      * For the call of {@code used} that this thread is making, the prefixes of the names that the caller can keep. An empty
      * prefix stands for all names that the instance has read.
+     *
+     * @param narrow as {@link BeanFindings#narrowCalls}
      */
-    List<String> keptPrefixes(BeanCreation used) {
+    static List<String> keptPrefixes(BeanCreation used, Map<String, List<String>> narrow) {
         Class<?> bean = used.bean.getBeanClass();
         List<StackFrame> frames = STACK.walk(all -> all.dropWhile(CallSites::isOfScope).limit(FRAMES_MAX).toList());
         int inProxy = (int) frames.stream().takeWhile(it -> ClientProxy.class.isAssignableFrom(it.getDeclaringClass())).count();

@@ -9,13 +9,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
@@ -49,24 +46,19 @@ import io.smallrye.config.SmallRyeConfig;
  * constructor may be waiting for this very thread.
  */
 public final class ConfigScopeContext implements InjectableContext {
-    private static final ScopedValue<ReloadCycle> OF_THREAD = ScopedValue.newInstance();
-
     private final ReplacedInstances replaced = new ReplacedInstances();
     private final NonReloadableBeans nonReloadable = new NonReloadableBeans();
-    private final KeptValueTracker keptValueTracker = new KeptValueTracker(this);
+    private final RunningCycles cycles = new RunningCycles();
+    private volatile BeanFindings findings = BeanFindings.NONE;
+    private final KeptValueTracker keptValueTracker = new KeptValueTracker(cycles, () -> findings);
     private final NonReloadableCreationDetector creationDetector = new NonReloadableCreationDetector();
     private final Map<Contextual<?>, Lock> firstCreations = new ConcurrentHashMap<>();
-    /** How many threads run a cycle. Usually none does, and a call does not need {@link #OF_THREAD}. */
-    private final AtomicInteger cycles = new AtomicInteger();
     /** Never changed after it was published. */
     private volatile Map<Contextual<?>, BeanSlot> slots = Map.of();
     /** The cycle that replaces instances now. */
     private volatile @Nullable ReloadCycle replacing;
     private volatile @Nullable ReloadEnvironment environment;
     private volatile Supplier<CompletableFuture<Void>> catchUp = () -> CompletableFuture.completedFuture(null);
-    private volatile Set<String> listingBeans = Set.of();
-    private volatile Set<String> ownedClasses = Set.of();
-    private volatile Map<String, List<String>> declaredReads = Map.of();
     /** Guarded by this. */
     private boolean isDestroyed;
 
@@ -77,50 +69,25 @@ public final class ConfigScopeContext implements InjectableContext {
     /**
      * From now on, what a creation reads is recorded.
      *
-     * @param cycles begins a cycle in the background, and completes when it has ended
+     * @param catchUp begins a cycle in the background, and completes when it has ended
      */
-    void use(ReloadEnvironment environment, Supplier<CompletableFuture<Void>> cycles) {
+    void use(ReloadEnvironment environment, Supplier<CompletableFuture<Void>> catchUp) {
         this.environment = environment;
-        catchUp = cycles;
+        this.catchUp = catchUp;
     }
 
-    /** @param identifiers of the beans whose creation lists the names of the configuration */
-    public void listNames(Set<String> identifiers) {
-        listingBeans = identifiers;
-    }
-
-    /** @param packages of the application's own classes. {@code keptBy} names those rather than a library */
-    public void setApplicationPackages(Set<String> packages) {
-        keptValueTracker.setApplicationPackages(packages);
-    }
-
-    /** @param names of the classes whose objects are replaced with a live bean or mapping. See {@link OutsideChanges} */
-    public void setOwnedClasses(Set<String> names) {
-        ownedClasses = names;
+    /** ArC creates a context without arguments, and before the build knows these. So static initialization hands them over. */
+    public void use(BeanFindings ofBuild) {
+        findings = ofBuild;
     }
 
     boolean isOwned(Class<?> type) {
-        return ownedClasses.contains(type.getName());
-    }
-
-    /** See {@link KeptValueTracker#holdFromTheStart}. */
-    public void holdFromTheStart(Map<String, List<String>> prefixesByPlace) {
-        keptValueTracker.holdFromTheStart(prefixesByPlace);
-    }
-
-    /** @param prefixesByCall by {@link CallSites#key}, the prefixes of the names that the caller can keep */
-    public void setNarrowCalls(Map<String, List<String>> prefixesByCall) {
-        keptValueTracker.setNarrowCalls(prefixesByCall);
-    }
-
-    /** @param prefixesByPlace by bean or mapping, the names that it reads, or the prefixes of their groups */
-    public void setReadTogether(Map<String, List<String>> prefixesByPlace) {
-        declaredReads = new TreeMap<>(prefixesByPlace);
+        return findings.ownedClasses().contains(type.getName());
     }
 
     /** What the build has found, and then what the live beans have looked up during their creation. */
     public Stream<ReadTogether> readTogether(Schema schema) {
-        Stream<ReadTogether> declared = declaredReads.entrySet().stream()
+        Stream<ReadTogether> declared = findings.readTogether().entrySet().stream().sorted(Map.Entry.comparingByKey())
                 .map(place -> new ReadTogether(place.getKey(), name -> place.getValue().stream().anyMatch(
                         it -> it.equals(name) || (ParsedName.isBelow(it, name) && !schema.declarationsOf(name).isEmpty()))));
         Stream<ReadTogether> recorded = used().flatMap(
@@ -131,7 +98,7 @@ public final class ConfigScopeContext implements InjectableContext {
 
     /** Called while {@code bean} is created. SmallRye Config lists names from a cache, so only the build can find that out. */
     void recordListing(InjectableBean<?> bean) {
-        if (listingBeans.contains(bean.getIdentifier())) {
+        if (findings.listingBeans().contains(bean.getIdentifier())) {
             Objects.requireNonNull(environment).values().dependOnNamesBelow("");
         }
     }
@@ -174,7 +141,7 @@ public final class ConfigScopeContext implements InjectableContext {
         return complete == null ? null : complete.heldConfig(into, creation());
     }
 
-    void updateSoon() {
+    private void updateSoon() {
         var _ = catchUp.get();
     }
 
@@ -187,15 +154,16 @@ public final class ConfigScopeContext implements InjectableContext {
         } else if (nonReloadable.has(bean)) {
             return nonReloadable.get(bean);
         }
-        ReloadCycle cycle = cycle();
+        ReloadCycle cycle = cycles.ofThisThread();
         BeanSlot slot = cycle == null ? slots.get(bean) : cycle.slotOf((InjectableBean<?>) bean);
         ReloadEnvironment complete = environment;
         if (slot != null && slot.used() != null && complete != null && slot.used().hasTriedValues(complete.state())
                 && wouldBeKept(slot.used())) {
             slot = untried(slot.used(), complete);
         }
-        if (slot != null && keptValueTracker.isRunning() && slot.used() != null) {
-            keptValueTracker.called(slot.used());
+        if (slot != null && keptValueTracker.isRunning() && slot.used() != null && keptValueTracker.called(slot.used())) {
+            // The names are held now, and a reload may have replaced that instance meanwhile.
+            updateSoon();
         }
         return slot == null ? null : (T) slot.handOut();
     }
@@ -214,7 +182,7 @@ public final class ConfigScopeContext implements InjectableContext {
         if (slot == null || slot.used() == null || slot.used().calls.isDestroyed()
                 || slot.used().differsIn(from.state().get().committed().seen())) {
             ReloadCycle cycle = ReloadCycle.ofUntriedInstance(tried.bean, slots, from);
-            slot = Objects.requireNonNull(run(cycle).get(tried.bean));
+            slot = Objects.requireNonNull(cycles.run(cycle).get(tried.bean));
             Stream.ofNullable(slot.used()).forEach(it -> it.takeOverChanges(tried, cycle.state()));
             cycle.created().forEach(replaced::add);
             tried.untried = slot;
@@ -246,9 +214,9 @@ public final class ConfigScopeContext implements InjectableContext {
         Lock lock = firstCreations.computeIfAbsent(bean, it -> new ReentrantLock());
         lock.lock();
         try {
-            if (cycle() != null ? get(bean) == null : used(bean).isEmpty()) {
+            if (cycles.ofThisThread() != null ? get(bean) == null : used(bean).isEmpty()) {
                 ReloadCycle cycle = ReloadCycle.ofFirstInstance(bean, slots, environment);
-                publish(cycle, run(cycle));
+                publish(cycle, cycles.run(cycle));
                 // A change may have come while the bean had no slot.
                 updateSoon();
             }
@@ -270,7 +238,7 @@ public final class ConfigScopeContext implements InjectableContext {
             replacing = cycle;
             Map<Contextual<?>, BeanSlot> result;
             try {
-                result = run(cycle);
+                result = cycles.run(cycle);
             } catch (CancellationException e) {
                 return false;
             }
@@ -281,19 +249,6 @@ public final class ConfigScopeContext implements InjectableContext {
             }
             cycle.created().forEach(replaced::add);
         }
-    }
-
-    private Map<Contextual<?>, BeanSlot> run(ReloadCycle cycle) {
-        cycles.incrementAndGet();
-        try {
-            return ScopedValue.where(OF_THREAD, cycle).call(cycle::run);
-        } finally {
-            cycles.decrementAndGet();
-        }
-    }
-
-    private @Nullable ReloadCycle cycle() {
-        return cycles.get() != 0 && OF_THREAD.isBound() ? OF_THREAD.get() : null;
     }
 
     private void publish(ReloadCycle cycle, Map<Contextual<?>, BeanSlot> result) {
@@ -394,8 +349,7 @@ public final class ConfigScopeContext implements InjectableContext {
 
     @Nullable
     BeanCreation creation() {
-        ReloadCycle cycle = cycle();
-        return cycle == null ? null : cycle.creation();
+        return cycles.creation();
     }
 
     /** Describes the bean whose instance is being replaced now. */
@@ -443,7 +397,7 @@ public final class ConfigScopeContext implements InjectableContext {
         if (used != null) {
             used.isDiscarded = true;
             CompletableFuture<Void> done = catchUp.get();
-            if (cycle() == null) {
+            if (cycles.ofThisThread() == null) {
                 done.join();
             }
         }

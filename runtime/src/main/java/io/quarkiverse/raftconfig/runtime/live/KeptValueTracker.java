@@ -5,10 +5,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import jakarta.enterprise.inject.spi.Bean;
@@ -39,13 +42,11 @@ final class KeptValueTracker {
     /** Not a scoped value, because a creation begins in one call of an interceptor and ends in another. */
     private static final ThreadLocal<@Nullable Keeper> OF_THREAD = new ThreadLocal<>();
 
-    private final ConfigScopeContext context;
+    private final RunningCycles cycles;
+    private final Supplier<BeanFindings> findings;
     /** The number of threads in such code, plus one during the start. While it is 0, a call checks nothing else. */
     private final AtomicInteger keepers = new AtomicInteger(1);
     private final Set<Call> calls = ConcurrentHashMap.newKeySet();
-    private volatile Set<String> applicationPackages = Set.of();
-    private final Map<String, List<String>> knownCalls = new ConcurrentHashMap<>();
-    private final CallSites callSites = new CallSites();
     private volatile boolean isStarting = true;
     /** Null before the first observer of the start: until then, the application has no threads of its own. */
     private volatile @Nullable Thread starter;
@@ -67,8 +68,9 @@ final class KeptValueTracker {
     private record Call(String place, InjectableBean<?> bean, List<String> prefixes, boolean isEarly) {
     }
 
-    KeptValueTracker(ConfigScopeContext context) {
-        this.context = context;
+    KeptValueTracker(RunningCycles cycles, Supplier<BeanFindings> findings) {
+        this.cycles = cycles;
+        this.findings = findings;
     }
 
     /**
@@ -89,23 +91,15 @@ final class KeptValueTracker {
         });
     }
 
-    void setApplicationPackages(Set<String> packages) {
-        applicationPackages = packages;
-    }
-
-    /** @param prefixesByPlace for code that may not have run yet, the names that it holds, or the prefixes of their groups */
-    void holdFromTheStart(Map<String, List<String>> prefixesByPlace) {
-        knownCalls.putAll(prefixesByPlace);
-    }
-
-    void setNarrowCalls(Map<String, List<String>> prefixesByCall) {
-        callSites.setNarrow(prefixesByCall);
-    }
-
-    /** Hands over the calls so far, and from now on each new one. */
-    void begin(ReloadEnvironment environment) {
+    /**
+     * Hands over the calls so far, and from now on each new one.
+     *
+     * @param instances returns the instance that a bean has now
+     */
+    void begin(ReloadEnvironment environment, Function<InjectableBean<?>, Optional<BeanCreation>> instances) {
         begunWith = environment;
         HypotheticalState atStart = environment.held().atStart();
+        Map<String, List<String>> knownCalls = new TreeMap<>(findings.get().heldFromTheStart());
         // Such code has run already, and has not seen the stored values.
         calls.stream().filter(Call::isEarly).map(Call::place).forEach(knownCalls::remove);
         knownCalls.forEach((place, prefixes) -> environment.readers().addCall(new KeptValues(place,
@@ -113,7 +107,7 @@ final class KeptValueTracker {
                         && environment.schema().declarationsOf(name).stream()
                                 .anyMatch(it -> it.mapped() || prefixes.contains(Schema.withoutWildcards(it.name())))),
                 atStart, atStart, true)));
-        calls.forEach(call -> context.used(call.bean).ifPresent(used -> add(call, used, true, environment)));
+        calls.forEach(call -> instances.apply(call.bean).ifPresent(used -> add(call, used, true, environment)));
     }
 
     void startHasEnded() {
@@ -124,7 +118,7 @@ final class KeptValueTracker {
     /** Runs {@code code}, and records each live value that it gets as kept by {@code place}. */
     <T extends @Nullable Object> T runAs(String place, Callable<T> code) throws Exception {
         Keeper outer = OF_THREAD.get();
-        enter(new Keeper(place, context.creation(), null, outer));
+        enter(new Keeper(place, cycles.creation(), null, outer));
         try {
             return code.call();
         } finally {
@@ -137,7 +131,7 @@ final class KeptValueTracker {
      * bean.
      */
     void creationBegins(Bean<?> bean) {
-        enter(new Keeper(bean.getBeanClass().getName(), context.creation(), bean.getClass(), OF_THREAD.get()));
+        enter(new Keeper(bean.getBeanClass().getName(), cycles.creation(), bean.getClass(), OF_THREAD.get()));
     }
 
     void creationEnds(Bean<?> bean) {
@@ -175,7 +169,7 @@ final class KeptValueTracker {
 
     /** Whether this thread creates a live bean, and no code that keeps values has begun since. */
     boolean isInLiveCreation() {
-        return context.creation() != null && place() == null;
+        return cycles.creation() != null && place() == null;
     }
 
     /** False if no thread runs such code. */
@@ -187,24 +181,27 @@ final class KeptValueTracker {
         return isRunning() && place() != null;
     }
 
-    /** This thread is about to call the instance of {@code used}. */
-    void called(BeanCreation used) {
+    /**
+     * This thread is about to call the instance of {@code used}.
+     *
+     * @return whether the call has handed over further kept values
+     */
+    boolean called(BeanCreation used) {
         String place = used.canBeKept() ? place() : null;
-        List<String> prefixes = place == null ? List.of() : callSites.keptPrefixes(used);
+        List<String> prefixes = place == null ? List.of() : CallSites.keptPrefixes(used, findings.get().narrowCalls());
         if (place == null || prefixes.isEmpty()) {
-            return;
+            return false;
         }
         Call call = new Call(place, used.bean, prefixes, used.isEarly);
         ReloadEnvironment environment = calls.add(call) ? begunWith : null;
         if (environment != null) {
             add(call, used, false, environment);
-            // The names are held now, and a reload may have replaced that instance meanwhile.
-            context.updateSoon();
         }
+        return environment != null;
     }
 
     private @Nullable String place() {
-        BeanCreation during = context.creation();
+        BeanCreation during = cycles.creation();
         Keeper current = current();
         if (current != null && current.during == during) {
             return current.place;
@@ -220,7 +217,7 @@ final class KeptValueTracker {
     /** The innermost method of the application. If only libraries are at work, the method that has asked for the value. */
     private String caller() {
         // Only the classes of the JDK have a module.
-        return firstCaller(type -> applicationPackages.contains(type.getPackageName()))
+        return firstCaller(type -> findings.get().applicationPackages().contains(type.getPackageName()))
                 .or(() -> firstCaller(type -> !type.getModule().isNamed())).orElse("a call");
     }
 

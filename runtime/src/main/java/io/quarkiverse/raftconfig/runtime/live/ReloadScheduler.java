@@ -99,7 +99,7 @@ public class ReloadScheduler implements LiveComponent {
         // Replaces what was created before the configuration was complete.
         inRequest(() -> context.update(null));
         beans(it -> allMappings && BeanCreation.isMapping(it) && BeanCreation.isMadeLive(it)).forEach(context::createFirst);
-        context.keptValueTracker().begin(environment);
+        context.keptValueTracker().begin(environment, context::used);
     }
 
     /**

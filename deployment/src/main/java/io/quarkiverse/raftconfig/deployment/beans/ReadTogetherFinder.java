@@ -11,38 +11,22 @@ import org.jboss.jandex.AnnotationInstance;
 import org.jboss.jandex.AnnotationTarget;
 import org.jboss.jandex.ClassInfo;
 
-import io.quarkiverse.raftconfig.deployment.RaftConfigEnabled;
-import io.quarkiverse.raftconfig.runtime.RaftConfigRecorder;
-import io.quarkiverse.raftconfig.runtime.settings.RaftConfigBuildTimeConfig;
-import io.quarkus.arc.deployment.BeanContainerBuildItem;
-import io.quarkus.arc.deployment.ValidationPhaseBuildItem;
 import io.quarkus.arc.processor.BeanInfo;
 import io.quarkus.arc.processor.InjectionPointInfo;
-import io.quarkus.deployment.annotations.BuildStep;
-import io.quarkus.deployment.annotations.BuildSteps;
-import io.quarkus.deployment.annotations.Consume;
-import io.quarkus.deployment.annotations.ExecutionTime;
-import io.quarkus.deployment.annotations.Record;
-import io.quarkus.deployment.builditem.CombinedIndexBuildItem;
 import io.quarkus.deployment.builditem.ConfigClassBuildItem;
 
 /** Finds the names that each bean or mapping reads. With {@code live=safe}, those of one write wait together. */
-@BuildSteps(onlyIf = RaftConfigEnabled.class)
-public final class ReadTogetherProcessor {
-    @BuildStep
-    @Record(ExecutionTime.STATIC_INIT)
-    @Consume(BeanContainerBuildItem.class)
-    void namesByPlace(RaftConfigBuildTimeConfig config, RaftConfigRecorder recorder, CombinedIndexBuildItem index,
-            ValidationPhaseBuildItem phase, List<ConfigClassBuildItem> classes) {
-        if (!config.holdsNames()) {
-            return;
-        }
-        List<ConfigClassBuildItem> mappings = classes.stream().filter(ConfigScopeProcessor::canBeLive).toList();
+final class ReadTogetherFinder {
+    private ReadTogetherFinder() {
+    }
+
+    /** By bean or mapping, the names that it reads, or the prefixes of their groups. */
+    static Map<String, List<String>> prefixesByPlace(ApplicationCode code, List<BeanInfo> beans,
+            List<ConfigClassBuildItem> mappings) {
         Map<String, List<String>> found = new TreeMap<>();
         mappings.forEach(it -> add(found, it.getConfigClass().getName(),
                 MappingNaming.prefixesByMethod(it.getConfigClass(), it.getPrefix()).values().stream()));
-        ApplicationCode code = new ApplicationCode(index.getIndex());
-        for (BeanInfo bean : phase.getContext().beans()) {
+        for (BeanInfo bean : beans) {
             AnnotationTarget target = bean.getTarget().orElse(null);
             if (target == null || bean.isProducerField()) {
                 continue;
@@ -50,12 +34,12 @@ public final class ReadTogetherProcessor {
             List<BeanInfo> parts = Stream.concat(ConfigCallFinder.createdWith(bean), Stream.ofNullable(bean.getDeclaringBean()))
                     .toList();
             Stream<String> injected = parts.stream().flatMap(it -> it.getAllInjectionPoints().stream())
-                    .flatMap(ReadTogetherProcessor::nameOf);
+                    .flatMap(ReadTogetherFinder::nameOf);
             Stream<String> mapped = parts.stream().flatMap(it -> readFromMappings(it, mappings, code));
             add(found, target instanceof ClassInfo type ? type.name().toString() : KeepingCode.place(target.asMethod()),
                     Stream.concat(injected, mapped));
         }
-        recorder.setReadTogether(found);
+        return found;
     }
 
     private static void add(Map<String, List<String>> found, String place, Stream<String> prefixes) {
