@@ -23,7 +23,8 @@ import io.quarkiverse.raftconfig.properties.state.StateWithTrial;
 import io.quarkiverse.raftconfig.raft.NodeId;
 import io.quarkiverse.raftconfig.runtime.boot.ApplicationStateProvider;
 import io.quarkiverse.raftconfig.runtime.boot.EmbeddedNode;
-import io.quarkiverse.raftconfig.runtime.boot.StartSequence;
+import io.quarkiverse.raftconfig.runtime.boot.StartedApplication;
+import io.quarkiverse.raftconfig.runtime.source.LiveComponentRegistry;
 import io.quarkiverse.raftconfig.writes.client.CoalescingTask;
 import io.quarkus.arc.Arc;
 import io.quarkus.runtime.ShutdownEvent;
@@ -41,21 +42,21 @@ public class ConfigEvents {
 
     /** Runs after the application's own observers of the start. */
     void begin(@Observes @Priority(Integer.MAX_VALUE) StartupEvent started) {
-        StartSequence start = RaftConfigHolder.sequenceOrNull();
-        if (start == null) {
-            return;
-        }
-        EmbeddedNode node = start.node();
-        ApplicationStateProvider provider = start.sourceParts().state();
-        // Fields may have missed what was applied after this state.
-        StateWithTrial first = start.sourceParts().attempt().first();
-        start.startHasEnded();
+        RaftConfigHolder.ifRunning(start -> notifyObserversOf(start.startHasEnded()));
+    }
+
+    private void notifyObserversOf(StartedApplication application) {
+        EmbeddedNode node = application.node();
+        ApplicationStateProvider provider = application.state();
+        // The listeners must not keep the first state, which has a history.
+        LiveComponentRegistry components = application.components();
         // Observers are code of the application.
         Executor workers = node.retryingOn(Arc.container().getExecutorService());
         // With startup.values, the application sees no changes, so it gets no events either.
         List<ChangeNotifier> changes = !provider.values().areAll() ? List.of()
                 : ObserverGroup.of(ConfigChanged.class, failures, new AnyProperty(), new AnyPrefix()).stream()
-                        .map(it -> new ChangeNotifier(it::notify, start.view(), first, workers, () -> ended))
+                        .map(it -> new ChangeNotifier(it::notify, application.view(), application.first(), workers,
+                                () -> ended))
                         .toList();
         List<CoalescingTask> leaders = ObserverGroup.of(LeadershipChanged.class, failures).stream()
                 .map(it -> new CoalescingTask(notifierOfLeader(it), workers)).toList();
@@ -75,7 +76,7 @@ public class ConfigEvents {
             }
         };
         Consumer<StateWithTrial> afterParts = state -> {
-            var _ = start.configParts().components().update(state)
+            var _ = components.update(state)
                     .whenComplete((nothing, failure) -> changes.forEach(it -> it.update(state)));
         };
         provider.afterEachChange(afterParts);

@@ -14,14 +14,15 @@ import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.RaftConfigException;
 import io.quarkiverse.raftconfig.WriteOptions;
 import io.quarkiverse.raftconfig.cluster.ports.RejectedValues;
+import io.quarkiverse.raftconfig.fleet.checks.model.ApplicationBuild;
 import io.quarkiverse.raftconfig.fleet.checks.model.PropertyUsage;
 import io.quarkiverse.raftconfig.properties.name.EmbeddedPasswords;
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
 import io.quarkiverse.raftconfig.runtime.boot.EmbeddedNode;
-import io.quarkiverse.raftconfig.runtime.boot.StartSequence;
 import io.quarkiverse.raftconfig.runtime.schema.DeclaredValueValidator;
 import io.quarkiverse.raftconfig.runtime.schema.PropertyDeclaration;
+import io.quarkiverse.raftconfig.runtime.source.LiveComponentRegistry;
 import io.quarkiverse.raftconfig.runtime.source.OverrideResolver;
 import io.quarkiverse.raftconfig.runtime.usage.DeployedValues;
 import io.quarkiverse.raftconfig.runtime.usage.UsageReporter;
@@ -33,10 +34,10 @@ import io.quarkiverse.raftconfig.runtime.usage.UsageReporter;
 public class DevUiProperties {
     private static final WriteOptions OPTIONS = WriteOptions.DEFAULTS.withBy("Dev UI").awaitingBeans();
 
-    private final StartSequence start = RaftConfigHolder.sequence();
-    private final EmbeddedNode embedded = start.node();
-    private final List<String> profiles = start.build().profiles();
-    private final boolean isFollower = embedded.node().isFollower();
+    private final EmbeddedNode embedded;
+    private final List<String> profiles;
+    private final boolean isFollower;
+    private final LiveComponentRegistry components;
     private final ConfigStore store;
     private final UsageReporter usageReporter;
     private final DeclaredValueValidator values;
@@ -62,7 +63,12 @@ public class DevUiProperties {
     public record Outcome(boolean changed, @Nullable String problem) {
     }
 
-    DevUiProperties(ConfigStore store, UsageReporter usageReporter, DeclaredValueValidator values) {
+    DevUiProperties(EmbeddedNode embedded, ApplicationBuild build, LiveComponentRegistry components, ConfigStore store,
+            UsageReporter usageReporter, DeclaredValueValidator values) {
+        this.embedded = embedded;
+        this.profiles = build.profiles();
+        this.isFollower = embedded.node().isFollower();
+        this.components = components;
         this.store = store;
         this.usageReporter = usageReporter;
         this.values = values;
@@ -154,7 +160,7 @@ public class DevUiProperties {
         Stream<String> overridden = winner.source() == null || winner.is(stored.name()) ? Stream.empty()
                 : Stream.of(
                         "The stored value is overridden by " + (winner.isReplicated() ? winner.name() : winner.source()) + ".");
-        Stream<String> rejected = start.configParts().components().rejections().stream()
+        Stream<String> rejected = components.rejections().stream()
                 .flatMap(it -> Stream.ofNullable(it.among(List.of(stored.name())))).map(RejectedValues::description)
                 .map(it -> "Rejected by " + it + ".");
         Stream<String> typo = Stream.ofNullable(usage.didYouMean()).map(it -> "Did you mean " + it + "?");

@@ -12,7 +12,6 @@ import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.LiveValue;
-import io.quarkiverse.raftconfig.runtime.boot.StartSequence;
 import io.quarkiverse.raftconfig.runtime.schema.ValueType;
 import io.quarkiverse.raftconfig.runtime.source.LiveValues;
 import io.smallrye.config.SmallRyeConfig;
@@ -31,9 +30,8 @@ record LiveValueSpec(String name, String type, boolean mapping, String defaultVa
      *
      * @throws RuntimeException if there was no valid value before, and there is none now
      */
-    LiveValue<?> in(StartSequence.ConfigParts application) {
-        LiveValues values = application.liveValues();
-        return with(application.classes(), values::mapping, type -> values.property(name, type, defaultOrNull()));
+    LiveValue<?> in(LiveValues values) {
+        return with(values.application(), values::mapping, type -> values.property(name, type, defaultOrNull()));
     }
 
     /**

@@ -126,7 +126,7 @@ public final class RaftConfigHolder {
 
     /** For extensions that read properties themselves. Only available once the configuration is complete. */
     public static LiveValues liveValues() {
-        return sequence().configParts().liveValues();
+        return sequence().liveValues();
     }
 
     /**

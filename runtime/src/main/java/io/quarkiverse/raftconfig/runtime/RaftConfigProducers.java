@@ -7,6 +7,7 @@ import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.inject.Disposes;
 import jakarta.enterprise.inject.Instance;
 import jakarta.enterprise.inject.Produces;
+import jakarta.enterprise.inject.Typed;
 import jakarta.enterprise.inject.spi.InjectionPoint;
 import jakarta.inject.Provider;
 import jakarta.inject.Singleton;
@@ -25,7 +26,6 @@ import io.quarkiverse.raftconfig.fleet.checks.model.ApplicationBuild;
 import io.quarkiverse.raftconfig.health.HealthDataSource;
 import io.quarkiverse.raftconfig.runtime.boot.EmbeddedNode;
 import io.quarkiverse.raftconfig.runtime.boot.FollowersPort;
-import io.quarkiverse.raftconfig.runtime.boot.QuarkusCallingThread;
 import io.quarkiverse.raftconfig.runtime.boot.StartSequence;
 import io.quarkiverse.raftconfig.runtime.checks.LocalValueChecks;
 import io.quarkiverse.raftconfig.runtime.schema.DeclaredValueValidator;
@@ -62,7 +62,8 @@ public class RaftConfigProducers {
 
     @Produces
     @Singleton
-    HealthDataSource health() {
+    @Typed({ EmbeddedNode.class, HealthDataSource.class })
+    EmbeddedNode embeddedNode() {
         return RaftConfigHolder.running();
     }
 
@@ -73,7 +74,7 @@ public class RaftConfigProducers {
         // Quarkus 3.40 needs the application's loader to create the validator. A caller in the common pool may have another.
         Thread caller = Thread.currentThread();
         ClassLoader before = caller.getContextClassLoader();
-        var factory = RaftConfigHolder.sequence().applicationParts().checks();
+        var factory = RaftConfigHolder.sequence().valueChecks();
         caller.setContextClassLoader(factory.classes());
         try {
             return factory.create(validator.get(), new Rehearser.Both(orNothing(beans), orNothing(logins)));
@@ -95,7 +96,7 @@ public class RaftConfigProducers {
     @Produces
     @Singleton
     UsageReporter usageReporter() {
-        return RaftConfigHolder.sequence().applicationParts().usage();
+        return RaftConfigHolder.sequence().usage();
     }
 
     @Produces
@@ -107,20 +108,19 @@ public class RaftConfigProducers {
     @Produces
     @Singleton
     LiveComponentRegistry liveComponents() {
-        return config().components();
+        return RaftConfigHolder.sequence().components();
     }
 
     @Produces
     @Singleton
     CallingThread callingThread() {
-        EmbeddedNode node = RaftConfigHolder.running();
-        return new QuarkusCallingThread(config().classes(), config().name(), node.times(), node.node());
+        return RaftConfigHolder.sequence().callingThread();
     }
 
     @Produces
     @Singleton
-    ConfigClient client(LocalValueChecks checks, CallingThread thread) {
-        return RaftConfigHolder.running().createClient(checks, thread, config().components());
+    ConfigClient client(EmbeddedNode node, LocalValueChecks checks, CallingThread thread, LiveComponentRegistry components) {
+        return node.createClient(checks, thread, components);
     }
 
     /** From the start on, the writes of followers must leave this application able to start. */
@@ -153,7 +153,8 @@ public class RaftConfigProducers {
         LiveValueSpec live = LiveValueSpec.of(point);
         StartSequence start = RaftConfigHolder.sequenceOrNull();
         boolean isEarly = start == null || !start.hasCompleteConfig();
-        return (LiveValue<T>) (isEarly ? new LiveValueSpec.Lazy<>(() -> live.in(config())) : live.in(config()));
+        return (LiveValue<T>) (isEarly ? new LiveValueSpec.Lazy<>(() -> live.in(RaftConfigHolder.liveValues()))
+                : live.in(RaftConfigHolder.liveValues()));
     }
 
     @Produces
@@ -172,9 +173,5 @@ public class RaftConfigProducers {
     @ApplicationScoped
     ReactiveConfigStore reactiveStore(ConfigClient client) {
         return new UniConfigStore(client);
-    }
-
-    private static StartSequence.ConfigParts config() {
-        return RaftConfigHolder.sequence().configParts();
     }
 }

@@ -1,8 +1,6 @@
 package io.quarkiverse.raftconfig.runtime;
 
-import io.quarkiverse.raftconfig.runtime.live.BeanFindings;
 import java.util.List;
-import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Set;
 import java.util.concurrent.Executor;
@@ -13,13 +11,12 @@ import jakarta.validation.Validator;
 
 import org.eclipse.microprofile.config.ConfigProvider;
 
-import io.quarkiverse.raftconfig.runtime.boot.EmbeddedNode;
 import io.quarkiverse.raftconfig.runtime.boot.MappingValidator;
 import io.quarkiverse.raftconfig.runtime.boot.ProcessArguments;
 import io.quarkiverse.raftconfig.runtime.boot.StartSequence;
 import io.quarkiverse.raftconfig.runtime.boot.ThisProcess;
 import io.quarkiverse.raftconfig.runtime.checks.LocalValueChecks;
-import io.quarkiverse.raftconfig.runtime.checks.TrialHealthMonitor;
+import io.quarkiverse.raftconfig.runtime.live.BeanFindings;
 import io.quarkiverse.raftconfig.runtime.live.BeanRehearser;
 import io.quarkiverse.raftconfig.runtime.live.ConfigScopeContext;
 import io.quarkiverse.raftconfig.runtime.telemetry.NodeMetrics;
@@ -98,21 +95,16 @@ public class RaftConfigRecorder {
 
     /** Recorded after the configuration is complete, for an application with only the core. */
     public void warnIfAlone() {
-        RaftConfigHolder.ifRunning(start -> start.configParts().warnings().warnIfAlone());
+        RaftConfigHolder.ifRunning(StartSequence::warnIfAlone);
     }
 
     /** Recorded after the configuration is complete: from now on, other nodes can ask this application about new values. */
     public void checksValues() {
         RaftConfigHolder.ifRunning(start -> {
             start.analyzeApplication();
-            EmbeddedNode node = start.node();
             Executor others = task -> Arc.container().instance(CallingThread.class).get().others().execute(task);
-            TrialHealthMonitor monitor = start.sourceParts().state().values().areAll()
-                    ? TrialHealthMonitor.ofApplication(others, start.configParts().liveValues(), node::stopping,
-                            node.node().limits())
-                    : null;
             start.answerOtherNodes(start.localApplication(() -> Arc.container().instance(LocalValueChecks.class).get(),
-                    others, monitor));
+                    others, start.trialMonitor(others)));
         });
     }
 
@@ -122,7 +114,7 @@ public class RaftConfigRecorder {
      */
     public void liveValue(String name, String type, boolean mapping, String defaultValue) {
         LiveValueSpec live = new LiveValueSpec(name, type, mapping, defaultValue);
-        require(name, type, () -> RaftConfigHolder.ifRunning(start -> live.in(start.configParts())));
+        require(name, type, () -> RaftConfigHolder.ifRunning(start -> live.in(start.liveValues())));
     }
 
     /** As {@link #liveValue}, for an application that was built without a node. */
@@ -145,7 +137,8 @@ public class RaftConfigRecorder {
     }
 
     public Consumer<MetricsFactory> metrics() {
-        return factory -> RaftConfigHolder.ifRunning(start -> new NodeMetrics(start, factory).register());
+        return factory -> RaftConfigHolder
+                .ifRunning(start -> new NodeMetrics(start.node(), start.valueCounts(), factory).register());
     }
 
     /** Shows writes in the application's traces. To be recorded only with OpenTelemetry. */

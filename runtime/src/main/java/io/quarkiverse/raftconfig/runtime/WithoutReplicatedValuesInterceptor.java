@@ -16,7 +16,6 @@ public class WithoutReplicatedValuesInterceptor {
     @AroundInvoke
     Object aroundInvoke(InvocationContext method) throws Exception {
         StartSequence start = RaftConfigHolder.sequenceOrNull();
-        return start == null || !start.hasSource() ? method.proceed()
-                : start.sourceParts().source().without(Unchecked.supplier(method::proceed));
+        return start == null ? method.proceed() : start.withoutStoredValues(Unchecked.supplier(method::proceed));
     }
 }

@@ -1,10 +1,6 @@
 package io.quarkiverse.raftconfig.runtime.boot;
 
-import java.util.Iterator;
-import java.util.List;
-import java.util.Set;
 import java.util.concurrent.Executor;
-import java.util.function.Function;
 import java.util.function.Supplier;
 
 import jakarta.validation.Validator;
@@ -15,7 +11,6 @@ import io.quarkiverse.raftconfig.cluster.node.FailedStartCleanup;
 import io.quarkiverse.raftconfig.cluster.ports.RaftStore;
 import io.quarkiverse.raftconfig.fleet.checks.QueryableApplication;
 import io.quarkiverse.raftconfig.fleet.checks.model.ApplicationBuild;
-import io.quarkiverse.raftconfig.fleet.checks.model.ChangeEffect;
 import io.quarkiverse.raftconfig.fleet.checks.model.StartInputs;
 import io.quarkiverse.raftconfig.fleet.followers.host.FollowerNode;
 import io.quarkiverse.raftconfig.fleet.restarts.Instance;
@@ -23,42 +18,26 @@ import io.quarkiverse.raftconfig.messages.RaftConfigLog;
 import io.quarkiverse.raftconfig.properties.name.DeclaredNames;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.properties.state.StateWithTrial;
-import io.quarkiverse.raftconfig.runtime.checks.InvalidValueFinder;
 import io.quarkiverse.raftconfig.runtime.checks.LocalApplication;
 import io.quarkiverse.raftconfig.runtime.checks.LocalRestart;
 import io.quarkiverse.raftconfig.runtime.checks.LocalValueChecks;
 import io.quarkiverse.raftconfig.runtime.checks.TrialHealthMonitor;
-import io.quarkiverse.raftconfig.runtime.live.ConfigScopeContext;
-import io.quarkiverse.raftconfig.runtime.live.EarlyReads;
 import io.quarkiverse.raftconfig.runtime.live.NonReloadableCreationDetector;
 import io.quarkiverse.raftconfig.runtime.live.ReloadEnvironment;
-import io.quarkiverse.raftconfig.runtime.schema.DeclaredValueValidator;
-import io.quarkiverse.raftconfig.runtime.schema.HypotheticalConfig;
-import io.quarkiverse.raftconfig.runtime.schema.PropertyDependents;
-import io.quarkiverse.raftconfig.runtime.schema.QuarkusStartChecks;
 import io.quarkiverse.raftconfig.runtime.schema.Schema;
-import io.quarkiverse.raftconfig.runtime.settings.RaftConfigBuildTimeConfig;
 import io.quarkiverse.raftconfig.runtime.settings.ValidatedSettings;
-import io.quarkiverse.raftconfig.runtime.source.ConfigBuilderSettings;
 import io.quarkiverse.raftconfig.runtime.source.ConfigReadTracker;
 import io.quarkiverse.raftconfig.runtime.source.LiveComponentRegistry;
 import io.quarkiverse.raftconfig.runtime.source.LiveValues;
-import io.quarkiverse.raftconfig.runtime.source.LogLevels;
-import io.quarkiverse.raftconfig.runtime.source.OverrideResolver;
 import io.quarkiverse.raftconfig.runtime.source.ProfileView;
 import io.quarkiverse.raftconfig.runtime.source.RaftConfigSource;
-import io.quarkiverse.raftconfig.runtime.usage.HeldValues;
 import io.quarkiverse.raftconfig.runtime.usage.OutdatedValueFinder;
-import io.quarkiverse.raftconfig.runtime.usage.OverriddenNameFinder;
-import io.quarkiverse.raftconfig.runtime.usage.PropertyReaderFinder;
-import io.quarkiverse.raftconfig.runtime.usage.PropertyUsageAnalyzer;
 import io.quarkiverse.raftconfig.runtime.usage.UsageReporter;
-import io.quarkiverse.raftconfig.runtime.usage.WaitingNames;
+import io.quarkiverse.raftconfig.writes.call.CallingThread;
 import io.quarkiverse.raftconfig.writes.client.CoalescingTask;
 import io.quarkus.runtime.LaunchMode;
 import io.smallrye.config.ConfigSourceContext;
 import io.smallrye.config.ConfigValidator;
-import io.smallrye.config.ConfigValue;
 import io.smallrye.config.SmallRyeConfig;
 import io.smallrye.config.SmallRyeConfigBuilder;
 
@@ -78,26 +57,10 @@ import io.smallrye.config.SmallRyeConfigBuilder;
  * </pre>
  *
  * {@code RaftConfigSourceFactory} calls the first two steps, {@code RaftConfigRecorder} the next three, and
- * {@code ConfigEvents}
- * the last. Each part gets what it uses in its constructor, and does not know this class. Later steps and the beans of the
- * extension find
- * the parts in the three records.
+ * {@code ConfigEvents} the last. Each step gets the parts of the earlier ones. Each part gets what it uses in its constructor,
+ * and does not know this class. {@code RaftConfigProducers} makes beans of the parts that other beans need.
  */
 public final class StartSequence {
-    public record SourceParts(Schema schema, ConfigBuilderSettings builderSettings, ConfigReadTracker reads,
-            ApplicationStateProvider state, RaftConfigSource source, StartAttempt attempt, Set<String> earlyPlaces,
-            SecretLogFilter logFilter) {
-    }
-
-    /** @param profiles whose stored properties the application reads; the first one wins */
-    public record ConfigParts(SmallRyeConfig config, ClassLoader classes, String name, List<String> profiles,
-            LiveValues liveValues, LiveComponentRegistry components, SettingWarnings warnings) {
-    }
-
-    public record ApplicationParts(PropertyReaderFinder readers, HeldValues held, UsageReporter usage,
-            InvalidValueFinder invalidValues, ValueCheckFactory checks, InstanceReports reports) {
-    }
-
     private final EmbeddedNode node;
     private final ValidatedSettings settings;
     private final StartReporter reporter;
@@ -105,12 +68,8 @@ public final class StartSequence {
     private volatile @Nullable ConfigParts configParts;
     private volatile @Nullable ApplicationParts applicationParts;
     private volatile @Nullable LocalRestart restart;
-    private volatile @Nullable UnreadableSecrets unreadable;
-    private volatile boolean canBeProbed;
-    /** Null before step 2. */
+    /** What may have made the start fail. Null before step 2. */
     private volatile @Nullable Supplier<StartInputs> startInputs;
-    /** Checks single values even if the configuration could not be built. Null before step 2. */
-    private volatile @Nullable Function<Validator, DeclaredValueValidator> earlyChecks;
 
     /** @param node the result of {@link #startNode} */
     public StartSequence(EmbeddedNode node) {
@@ -175,65 +134,13 @@ public final class StartSequence {
      */
     public RaftConfigSource createSource(Schema schema, SmallRyeConfigBuilder builder, ConfigReadTracker reads,
             ConfigSourceContext context) {
-        SourceSetup setup = SourceSetup.of(settings, schema, ConfigBuilderSettings.of(builder), context);
-        ApplicationStateProvider state = new ApplicationStateProvider(node.node(), node.encryption(), node::onNotifier,
-                node.startupValues());
-        RaftConfigSource source = setup.createSource(state.values(), node.nameRules(), node.node(), node::onNotifier);
-        var first = state.get();
-        reporter.begin(setup.build(), first.revision(), ThisProcess.firstRole(setup.isInitJob()));
-        if (awaitsCorrection(setup, source, reads, builder, first, state)) {
-            // A source remembers the elements that were removed since its creation.
-            source = setup.createSource(state.values(), node.nameRules(), node.node(), node::onNotifier);
-            first = state.get();
-            reporter.beginAgain(first.revision());
-        }
-        return useSource(setup, builder, reads, state, source, first);
-    }
-
-    private boolean awaitsCorrection(SourceSetup setup, RaftConfigSource source, ConfigReadTracker reads,
-            SmallRyeConfigBuilder builder, StateWithTrial first, ApplicationStateProvider state) {
-        if (first.properties().isEmpty() || !CorrectionWait.canSucceed(settings, node.node())) {
-            return false;
-        }
-        var inputs = new StartInputFinder(setup.schema(), reads, source, node.nameRules(), setup.profiles());
-        startInputs = () -> inputs.find(node.node().state().visible());
-        var checks = new QuarkusStartChecks(setup.schema(), builder, Thread.currentThread().getContextClassLoader());
-        var finder = new InvalidInputFinder(setup.schema(), source, setup.profiles(),
-                new ConfigPreview(setup.context(), source, setup.profiles())::value, checks::reject);
-        return new CorrectionWait(settings, node.node(), reporter, now -> finder.in(now, Set.of()), inputs::variablesOf)
-                .awaitValidValues(first, state);
-    }
-
-    /** @param first the state that the application reads first */
-    private RaftConfigSource useSource(SourceSetup setup, SmallRyeConfigBuilder builder, ConfigReadTracker reads,
-            ApplicationStateProvider state, RaftConfigSource source, StateWithTrial first) {
-        Schema schema = setup.schema();
-        ConfigSourceContext context = setup.context();
-        ConfigBuilderSettings builderSettings = ConfigBuilderSettings.of(builder);
-        setup.warnOfUnmapped(first, node.status().nodeName());
-        StartAttempt attempt = new StartAttempt(node.node(), node.lastStart(), first,
-                new StartInputFinder(schema, reads, source, node.nameRules(), setup.profiles()));
-        SourceParts parts = new SourceParts(schema, builderSettings, reads, state, source, attempt,
-                ArcBeans.earlyPlaces(),
-                new SecretLogFilter(new ReadableSecrets(node, state, first.revision())::find, attempt::isOpen));
-        // Before any extension connects with a wrong password.
-        UnreadableSecrets secrets = unreadableSecrets(parts, setup.profiles(), context::getValue, context::iterateNames);
-        canBeProbed = StartReadiness.canBeProbed(context);
-        secrets.failStartIfNeeded(canBeProbed);
-        node.startsWith(node.endedValues().usedAtStart(name -> secrets.wouldBeRead(name, first), canBeProbed));
-        ClassLoader classes = Thread.currentThread().getContextClassLoader();
-        earlyChecks = validator -> new DeclaredValueValidator(schema, ConfigBuilderSettings.withConvertersOf(builder, classes),
-                builderSettings, validator, classes);
-        startInputs = attempt::inputs;
+        SourceStart start = new SourceStart(node, reporter, schema, builder, reads, context);
+        startInputs = start.inputs();
+        SourceParts parts = start.run();
+        startInputs = parts.attempt()::inputs;
         sourceParts = parts;
         parts.logFilter().install();
-        return source;
-    }
-
-    private UnreadableSecrets unreadableSecrets(SourceParts parts, List<String> profiles,
-            Function<String, @Nullable ConfigValue> otherSources, Supplier<Iterator<String>> names) {
-        return new UnreadableSecrets(node, parts.state().values(), parts.schema(), parts.reads(),
-                parts.source().getOrdinal(), profiles, otherSources, names);
+        return parts.source();
     }
 
     /**
@@ -244,72 +151,24 @@ public final class StartSequence {
      * @throws ConfigurationException if {@code config} has settings of this node that were not visible when the node started
      */
     public void configIsComplete(SmallRyeConfig config, ClassLoader classes, ConfigValidator validator) {
-        SourceParts parts = sourceParts();
-        parts.logFilter().install();
-        RaftConfigSource source = parts.source();
-        CompleteConfigChecks checks = new CompleteConfigChecks(config, source, settings, node.node());
-        checks.protectReferences(node.nameRules(), parts.schema());
-        checks.rejectLateSettings();
-        ApplicationStateProvider state = parts.state();
-        LiveValues liveValues = new LiveValues(source, state, config, parts.builderSettings(), classes, validator);
-        List<String> profiles = source.profiles(config);
-        UnreadableSecrets secrets = unreadableSecrets(parts, profiles,
-                name -> source.without(() -> config.getConfigValue(name)), () -> config.getPropertyNames().iterator());
-        unreadable = secrets;
-        LiveComponentRegistry components = new LiveComponentRegistry(state, profiles, node::onNotifier, liveValues,
-                new LogLevels(config, source), secrets);
-        state.afterEachChange(after -> {
-            var _ = components.update(after);
-        });
-        var _ = components.update(state.get());
-        String name = settings.applicationOr(() -> config.getOptionalValue("quarkus.application.name", String.class));
-        SettingWarnings warnings = new SettingWarnings(node.node(), settings, name, profiles);
-        // Logs the warnings at the start.
-        warnings.find();
-        configParts = new ConfigParts(config, classes, name, profiles, liveValues, components, warnings);
+        sourceParts().logFilter().install();
+        configParts = ConfigParts.connect(node, sourceParts(), config, classes, validator);
         node.useClassLoader(classes);
     }
 
     /** Step 4: finds out who reads which property, and prepares the checks of writes. */
     public void analyzeApplication() {
-        SourceParts parts = sourceParts();
-        Schema schema = parts.schema();
-        ConfigReadTracker reads = parts.reads();
-        ConfigParts complete = configParts();
-        SmallRyeConfig config = complete.config();
-        List<String> profiles = complete.profiles();
-        NameRules names = node.nameRules();
-        var dependents = new PropertyDependents(schema, config, parts.source(), reads, ArcBeans::extensionValidators);
-        var readers = new PropertyReaderFinder(schema, reads, dependents, complete.components(),
-                parts.attempt().first().hypothetical(), parts.earlyPlaces(),
-                config.getConfigMapping(RaftConfigBuildTimeConfig.class).holdsNames());
-        EarlyReads.ofApplication().reportTo(readers, schema);
-        var analyzer = new PropertyUsageAnalyzer(schema, reads, dependents, readers, names, profiles);
-        var hypothetical = new HypotheticalConfig(schema, config, parts.source(), reads, parts.builderSettings(),
-                complete.classes());
-        var waiting = new WaitingNames(dependents, readers, hypothetical, profiles, parts.attempt().first(), parts.state(),
-                () -> ConfigScopeContext.ofApplication().readTogether(schema));
-        var outdated = new OutdatedValueFinder(schema, dependents, readers, waiting, reads, hypothetical, parts.state());
-        var overrides = new OverrideResolver(config, parts.source(),
-                // Fault Tolerance is not live, and prefers its names in a fixed order.
-                name -> schema.effect(name) == ChangeEffect.LIVE ? names.namesOfSetting(name) : List.of());
-        StartLog log = new StartLog(settings, node.node());
-        log.warnOfSameOrdinal(overrides.tie());
-        var usage = new UsageReporter(schema, analyzer, outdated, overrides, names, parts.state().values().areAll());
-        var invalid = new InvalidValueFinder(node.status().nodeName(), usage, dependents, hypothetical);
-        var checks = new ValueCheckFactory(node.fleet(), settings, config, parts.builderSettings(), complete.classes(),
-                profiles,
-                usage, dependents, hypothetical);
-        var reports = new InstanceReports(node.fleet(), node.encryption(), parts.state().values(), profiles,
-                complete.components(), complete.warnings(), readers, usage, invalid, new OverriddenNameFinder(usage, reads),
-                node::hasFailedLastProbe);
-        applicationParts = new ApplicationParts(readers, new HeldValues(schema, dependents, readers, waiting, hypothetical),
-                usage,
-                invalid, checks, reports);
-        log.warnOfOverriddenFiles(usage);
+        applicationParts = ApplicationParts.analyze(node, sourceParts(), configParts());
     }
 
-    /** Creates what answers in step 5. {@code monitor} watches trials; it is null if the application gets no new values. */
+    /** Watches the trials of step 5; null if the application gets no new values. */
+    public @Nullable TrialHealthMonitor trialMonitor(Executor workers) {
+        return sourceParts().state().values().areAll()
+                ? TrialHealthMonitor.ofApplication(workers, liveValues(), node::stopping, node.node().limits())
+                : null;
+    }
+
+    /** Creates what answers in step 5. */
     public LocalApplication localApplication(Supplier<LocalValueChecks> checks, Executor workers,
             @Nullable TrialHealthMonitor monitor) {
         ApplicationParts parts = applicationParts();
@@ -317,7 +176,7 @@ public final class StartSequence {
         var trials = new LocalApplication.Trials(parts.usage().usageAnalyzer(), sourceParts().state()::tries, monitor);
         LocalRestart created = localRestart(workers);
         restart = created;
-        return new LocalApplication(build(), node.node(), node.encryption(), configParts().components(),
+        return new LocalApplication(build(), node.node(), node.encryption(), components(),
                 request -> parts.checks().evaluatorOf(request, checks.get()),
                 request -> parts.checks().standalone(request, sourceParts().source(), sourceParts().state().get().committed()),
                 parts.reports()::condition, trials, created, workers, node::later);
@@ -332,7 +191,7 @@ public final class StartSequence {
                 () -> node.admit() == null,
                 () -> outdated.find(name -> true).keySet(),
                 () -> outdated.changedSinceStart(sourceParts().attempt().usedNames()),
-                configParts().components()::unusablePlaces, version, node::downAtLastProbe);
+                components()::unusablePlaces, version, node::downAtLastProbe);
         return new LocalRestart(node.node(), application, reporter.process(), node.departure(), workers, this::exitsOnPurpose);
     }
 
@@ -365,13 +224,14 @@ public final class StartSequence {
      *
      * @throws ConfigurationException if a stored value is invalid, and the application has no readiness check
      */
-    public void startHasEnded() {
+    public StartedApplication startHasEnded() {
         ApplicationStateProvider state = sourceParts().state();
         ApplicationParts parts = applicationParts();
         Executor workers = node.node().workers();
         StateWithTrial first = sourceParts().attempt().first();
         // A failed start would take away the way to correct the value: the Dev UI, or the member with startup.values.
-        boolean mayGoOn = canBeProbed || settings.launchMode() == LaunchMode.DEVELOPMENT || !state.values().areAll();
+        boolean mayGoOn = sourceParts().canBeProbed() || settings.launchMode() == LaunchMode.DEVELOPMENT
+                || !state.values().areAll();
         var invalid = new InvalidStartValues(node.node(), state, parts.invalidValues()::preventingStart, reporter, mayGoOn);
         invalid.checkAtStart(first, InvalidStartValues.WAIT_MAX);
         sourceParts().attempt().succeeded(node::onFileThread);
@@ -385,16 +245,17 @@ public final class StartSequence {
             state.afterEachChange(outdated::changed);
             node.onNotifier(() -> outdated.changed(state.get()));
         }
-        new ReadinessWatch(node, state, built(unreadable), invalid, configParts().components(),
+        new ReadinessWatch(node, state, configParts().unreadable(), invalid, components(),
                 parts.usage().outdatedValueFinder(),
                 restart).start(first);
         // A member reports nothing: the others ask it.
         if (node.node() instanceof FollowerNode follower) {
-            new ConditionReporter(follower, parts.reports()::condition, configParts().components(), node::hasFailedLastProbe,
+            new ConditionReporter(follower, parts.reports()::condition, components(), node::hasFailedLastProbe,
                     node::later)
                     .start(state, node::onNotifier);
             workers.execute(() -> parts.checks().warmUp(node::decryptedState));
         }
+        return new StartedApplication(node, state, first, view(), components());
     }
 
     /** @param goOn continues the stop; called once, on any thread */
@@ -406,22 +267,33 @@ public final class StartSequence {
 
     /** The last moment at which the application's {@code validator} works. */
     public void beansStop(Supplier<Validator> validator) {
-        Function<Validator, DeclaredValueValidator> checks = earlyChecks;
-        if (checks != null && hasSource()) {
-            sourceParts().attempt().findInvalidValues(sourceParts().state().get(), () -> checks.apply(validator.get()));
+        SourceParts parts = sourceParts;
+        if (parts != null) {
+            parts.attempt().findInvalidValues(parts.state().get(), () -> parts.earlyChecks().apply(validator.get()));
         }
     }
 
     /** Stops the node within {@code shutdown.timeout}, however far the start has come. */
     public void stop() {
-        if (hasSource()) {
-            sourceParts().attempt().explainFailure();
+        SourceParts parts = sourceParts;
+        if (parts != null) {
+            parts.attempt().explainFailure();
         }
         reporter.nodeStops();
         node.close();
-        if (hasSource()) {
-            sourceParts().logFilter().applicationHasEnded();
+        if (parts != null) {
+            parts.logFilter().applicationHasEnded();
         }
+    }
+
+    /** Calls {@code work} on this thread while the configuration has only the deployed values. */
+    public <T> T withoutStoredValues(Supplier<T> work) {
+        SourceParts parts = sourceParts;
+        return parts == null ? work.get() : parts.source().without(work);
+    }
+
+    public void warnIfAlone() {
+        configParts().warnings().warnIfAlone();
     }
 
     /** What live beans and settings need. */
@@ -444,23 +316,45 @@ public final class StartSequence {
         return node;
     }
 
-    public boolean hasSource() {
-        return sourceParts != null;
+    public LiveValues liveValues() {
+        return configParts().liveValues();
+    }
+
+    public LiveComponentRegistry components() {
+        return configParts().components();
+    }
+
+    public CallingThread callingThread() {
+        return new QuarkusCallingThread(configParts().classes(), configParts().name(), node.times(), node.node());
+    }
+
+    public UsageReporter usage() {
+        return applicationParts().usage();
+    }
+
+    public ValueCheckFactory valueChecks() {
+        return applicationParts().checks();
+    }
+
+    /** Metrics may be registered before step 4. */
+    public ValueCounts valueCounts() {
+        return new ValueCounts(() -> components().rejections().size(), () -> applicationParts().invalidValues().find().size(),
+                () -> usage().outdatedValueFinder().find(_ -> true).size());
     }
 
     public boolean hasCompleteConfig() {
         return configParts != null;
     }
 
-    public SourceParts sourceParts() {
+    SourceParts sourceParts() {
         return built(sourceParts);
     }
 
-    public ConfigParts configParts() {
+    ConfigParts configParts() {
         return built(configParts);
     }
 
-    public ApplicationParts applicationParts() {
+    ApplicationParts applicationParts() {
         return built(applicationParts);
     }
 

@@ -58,6 +58,11 @@ public final class LiveValues implements LiveComponent {
         this.validator = validator;
     }
 
+    /** Loads the application's classes. */
+    public ClassLoader application() {
+        return application;
+    }
+
     /**
      * A property, as {@code @ConfigProperty} gives it to a field of that type.
      *

@@ -30,7 +30,7 @@ import io.quarkiverse.raftconfig.properties.state.PublishedState;
 import io.quarkiverse.raftconfig.raft.NodeId;
 import io.quarkiverse.raftconfig.raft.Role;
 import io.quarkiverse.raftconfig.runtime.boot.EmbeddedNode;
-import io.quarkiverse.raftconfig.runtime.boot.StartSequence;
+import io.quarkiverse.raftconfig.runtime.boot.ValueCounts;
 import io.quarkus.runtime.metrics.MetricsFactory;
 
 /**
@@ -38,14 +38,14 @@ import io.quarkus.runtime.metrics.MetricsFactory;
  *
  * @param timers by name and tag
  */
-public record NodeMetrics(StartSequence start, EmbeddedNode node, MetricsFactory factory,
+public record NodeMetrics(EmbeddedNode node, ValueCounts values, MetricsFactory factory,
         Map<String, MetricsFactory.TimeRecorder> timers) {
 
     private static final String BYTES = "bytes";
     private static final String ROUND_TRIP = WorkTimeMetrics.Work.ROUND_TRIP.name();
 
-    public NodeMetrics(StartSequence start, MetricsFactory factory) {
-        this(start, start.node(), factory, new ConcurrentHashMap<>());
+    public NodeMetrics(EmbeddedNode node, ValueCounts values, MetricsFactory factory) {
+        this(node, values, factory, new ConcurrentHashMap<>());
     }
 
     public void register() {
@@ -76,11 +76,11 @@ public record NodeMetrics(StartSequence start, EmbeddedNode node, MetricsFactory
                 () -> node.fleet().followers().total().followers());
         gauge("values.stale",
                 "The live values, beans and settings that keep earlier values, because they can't use the new ones",
-                () -> start.configParts().components().rejections().size());
+                values.stale()::getAsInt);
         gauge("values.invalid", "The stored values that this instance gets, although they break its types or constraints",
-                () -> start.applicationParts().invalidValues().find().size());
+                values.invalid()::getAsInt);
         gauge("restart.pending", "The properties of which this instance uses an older value until it restarts",
-                () -> start.applicationParts().usage().outdatedValueFinder().find(name -> true).size());
+                values.restartPending()::getAsInt);
         gauge("starts.failed", "On a member, the starts of all applications that have failed since their last good start",
                 this::failedStarts);
         gauge("proposals.waiting", "The proposals that wait for an approval, without outdated ones", () -> {

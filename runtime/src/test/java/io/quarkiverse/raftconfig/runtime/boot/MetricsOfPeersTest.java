@@ -35,7 +35,8 @@ class MetricsOfPeersTest {
         try (LocalNodes nodes = new LocalNodes(parent)) {
             // given the metrics of a member with two peers
             nodes.found();
-            new NodeMetrics(new StartSequence(nodes.node("a")), new MicrometerMetricsFactory(config(), Metrics.globalRegistry))
+            new NodeMetrics(nodes.node("a"), new ValueCounts(() -> 0, () -> 0, () -> 0),
+                    new MicrometerMetricsFactory(config(), Metrics.globalRegistry))
                     .register();
             await().atMost(PATIENCE).until(() -> peers(registry).equals(List.of("b", "c")));
 

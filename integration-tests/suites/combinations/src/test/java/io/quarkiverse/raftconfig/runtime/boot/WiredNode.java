@@ -109,7 +109,7 @@ public final class WiredNode {
     private final NodeEventLoop loop;
     private final StartSequence start;
     private final SmallRyeConfig config;
-    private final StartSequence.ApplicationParts application;
+    private final ApplicationParts application;
     private final ConfigClient client;
     private final ApiResource api;
     private @Nullable MemberFeed feed;
