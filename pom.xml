@@ -33,6 +33,7 @@
     <modules>
         <module>runtime</module>
         <module>deployment</module>
+        <module>api</module>
         <module>rest/runtime</module>
         <module>rest/deployment</module>
         <module>starters/embedded</module>
@@ -131,6 +132,11 @@
             <dependency>
                 <groupId>io.quarkiverse.raftconfig</groupId>
                 <artifactId>quarkus-raft-config-core-deployment</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.quarkiverse.raftconfig</groupId>
+                <artifactId>quarkus-raft-config-api</artifactId>
                 <version>${project.version}</version>
             </dependency>
             <dependency>

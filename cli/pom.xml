@@ -21,6 +21,11 @@
     <!-- The libraries are optional because the jar contains them. -->
     <dependencies>
         <dependency>
+            <groupId>io.quarkiverse.raftconfig</groupId>
+            <artifactId>quarkus-raft-config-api</artifactId>
+            <optional>true</optional>
+        </dependency>
+        <dependency>
             <groupId>info.picocli</groupId>
             <artifactId>picocli</artifactId>
             <optional>true</optional>
@@ -41,7 +46,7 @@
         <dependency>
             <groupId>org.jspecify</groupId>
             <artifactId>jspecify</artifactId>
-            <scope>provided</scope>
+            <optional>true</optional>
         </dependency>
     </dependencies>
 
@@ -122,6 +127,18 @@
                                         <exclude>META-INF/versions/**</exclude>
                                     </excludes>
                                 </filter>
+                                <filter>
+                                    <artifact>org.jspecify:*</artifact>
+                                    <includes>
+                                        <include>org/**</include>
+                                    </includes>
+                                </filter>
+                                <filter>
+                                    <artifact>io.quarkiverse.raftconfig:quarkus-raft-config-api</artifact>
+                                    <excludes>
+                                        <exclude>META-INF/MANIFEST.MF</exclude>
+                                    </excludes>
+                                </filter>
                             </filters>
                         </configuration>
                     </execution>
@@ -132,7 +149,7 @@
 
     <profiles>
         <profile>
-            <!-- ./mvnw package -Dnative -pl cli builds target/raft-config. See the profile of the same name in the parent POM. -->
+            <!-- ./mvnw package -Dnative -pl cli -am builds target/raft-config. See the profile of the same name in the parent POM. -->
             <id>executables</id>
             <activation>
                 <property>

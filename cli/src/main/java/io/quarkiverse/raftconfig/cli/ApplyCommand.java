@@ -9,9 +9,9 @@ import org.jspecify.annotations.Nullable;
 import io.quarkiverse.raftconfig.cli.client.Body;
 import io.quarkiverse.raftconfig.cli.client.CommandFailure;
 import io.quarkiverse.raftconfig.cli.client.ExitCode;
-import io.quarkiverse.raftconfig.cli.client.Json;
 import io.quarkiverse.raftconfig.cli.client.Request;
 import io.quarkiverse.raftconfig.cli.report.WriteReport;
+import io.quarkiverse.raftconfig.cli.report.WriteResponse;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -61,10 +61,10 @@ final class ApplyCommand implements Callable<Integer> {
         // With --app or --profile, the store resolves the profiles of the file.
         WriteReport report = context.writeReport(context.store())
                 .warningOfProfiles(context.application == null && file.profile == null ? context::embeddingProfiles : List::of);
-        Json response = new ConfirmedWrite(context, context.store(), guards.prefix,
+        WriteResponse response = new ConfirmedWrite(context, context.store(), guards.prefix,
                 asDryRun -> request(content, origin, exportedAt, asDryRun), UnaryOperator.identity(), report)
                 .run(change.write.isDryRun, isConfirmed);
-        boolean differs = !response.list("changes").isEmpty() || response.has("missingSecrets");
+        boolean differs = !response.changes().isEmpty() || !response.notes().missingSecrets().isEmpty();
         return (reportsDifferences && differs ? ExitCode.DIFFERENT : ExitCode.DONE).number();
     }
 

@@ -2,12 +2,14 @@ package io.quarkiverse.raftconfig.cli;
 
 import java.util.stream.Stream;
 
+import io.quarkiverse.raftconfig.api.properties.ProposalList;
+import io.quarkiverse.raftconfig.api.properties.ProposalView;
 import io.quarkiverse.raftconfig.cli.client.CommandFailure;
 import io.quarkiverse.raftconfig.cli.client.ExitCode;
-import io.quarkiverse.raftconfig.cli.client.Json;
 import io.quarkiverse.raftconfig.cli.client.Request;
 import io.quarkiverse.raftconfig.cli.client.StoreClient;
 import io.quarkiverse.raftconfig.cli.report.ProposalReport;
+import io.quarkiverse.raftconfig.cli.report.WriteResponse;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -40,15 +42,15 @@ final class ApproveCommand implements Runnable {
         StoreClient store = context.store();
         String id = String.valueOf(number);
         if (!isConfirmed && !write.isDryRun) {
-            Json proposal = store.send(context.request("GET", "proposals")).json().list("proposals").stream()
-                    .filter(it -> it.text("revision").equals(id)).findFirst()
+            ProposalView proposal = store.send(context.request("GET", "proposals")).as(ProposalList.class).proposals().stream()
+                    .filter(it -> it.revision() == number).findFirst()
                     .orElseThrow(() -> new CommandFailure(ExitCode.NOT_FOUND,
                             "There is no proposal " + id + ". raft-config proposals lists those that are open."));
             context.confirm(ProposalReport.of(proposal), "Approve this in " + store.title() + "?");
         }
         Request request = write.addTo(context.request("POST", "proposals", id, "approval"), write.isDryRun);
         StoreWrite approval = new StoreWrite(context, store);
-        Json response = approval.send(trialOptions.addTo(request, write, context.terminal()));
+        WriteResponse response = approval.send(trialOptions.addTo(request, write, context.terminal()));
         // A proposal may have shared names too, so all names are shown as they are stored.
         approval.finish(response, () -> context.writeReport(store, null).of(response));
     }

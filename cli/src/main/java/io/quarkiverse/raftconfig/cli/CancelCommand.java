@@ -2,8 +2,11 @@ package io.quarkiverse.raftconfig.cli;
 
 import java.util.List;
 
+import io.quarkiverse.raftconfig.api.properties.PlanView;
+import io.quarkiverse.raftconfig.api.writes.CancelledPlan;
 import io.quarkiverse.raftconfig.cli.client.Json;
 import io.quarkiverse.raftconfig.cli.report.ValueFormat;
+import io.quarkiverse.raftconfig.cli.report.WriteResponse;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -32,14 +35,18 @@ final class CancelCommand implements Runnable {
         Json response = context.store()
                 .send(author.addTo(context.request("DELETE", "plans", name).dryRun(isDryRun).checkedBy("raft-config plans")))
                 .json();
-        context.show(response, () -> response.has("proposal") ? context.writeReport(context.store()).of(response)
-                : List.of(summary(response)));
+        context.show(response, () -> {
+            CancelledPlan cancelled = response.as(CancelledPlan.class);
+            // A proposal has no plan.
+            return cancelled.plan().kind().isEmpty() ? context.writeReport(context.store()).of(WriteResponse.of(response))
+                    : List.of(summary(cancelled.plan()));
+        });
     }
 
-    private String summary(Json plan) {
+    private String summary(PlanView plan) {
         String start = isDryRun ? "Dry run: this would cancel " : "Cancelled ";
-        String at = ValueFormat.time(plan.text("at"));
-        return plan.text("kind").equals("END") ? start + "the end of " + name + " at " + at + ". The present value stays."
+        String at = ValueFormat.time(plan.at());
+        return plan.kind().equals("END") ? start + "the end of " + name + " at " + at + ". The present value stays."
                 : start + "the change of " + name + " at " + at + ".";
     }
 }

@@ -13,7 +13,11 @@ import java.util.stream.Collectors;
 
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.api.applications.SchemaView;
+import io.quarkiverse.raftconfig.api.properties.UsageView;
+import io.quarkiverse.raftconfig.api.properties.ValueView;
 import io.quarkiverse.raftconfig.cli.client.Json;
+import io.quarkiverse.raftconfig.cli.report.ValueFormat;
 
 /**
  * Decides in which form an application reads each list and map: as one value, {@code tags=x,y}, or by element,
@@ -29,11 +33,11 @@ final class CollectionForms {
     private final List<String> injectedMaps;
     private final NavigableMap<String, Long> ranks = new TreeMap<>();
 
-    CollectionForms(Json schema) {
-        List<String> mappings = schema.list("mappings").stream().map(it -> it.text("prefix"))
+    CollectionForms(SchemaView schema) {
+        List<String> mappings = schema.mappings().stream().map(it -> it.prefix())
                 .map(prefix -> prefix.isEmpty() ? "" : prefix + ".").toList();
-        injectedMaps = schema.list("declarations").stream().filter(it -> it.text("type").startsWith("java.util.Map"))
-                .map(it -> it.text("name")).filter(name -> mappings.stream().noneMatch((name + ".")::startsWith)).toList();
+        injectedMaps = schema.declarations().stream().filter(it -> it.type().startsWith("java.util.Map"))
+                .map(it -> it.name()).filter(name -> mappings.stream().noneMatch((name + ".")::startsWith)).toList();
     }
 
     /** The list or map of which {@code name} is an element; null if there is none. */
@@ -51,15 +55,14 @@ final class CollectionForms {
         return map == null ? list : map;
     }
 
-    /** @param origin has the ordinal of the source of the value */
-    void addDeployed(String name, Json origin) {
-        long ordinal = origin.number("ordinal", -1);
+    /** @param ordinal of the source of the value */
+    void addDeployed(String name, long ordinal) {
         // The whole of an injected map wins against its elements in any source.
         ranks.put(name, ordinal >= 0 && injectedMaps.contains(name) ? STORED - 1 : ordinal);
     }
 
-    void addStored(String name, Json property) {
-        if (property.text("effect").equals("unused")) {
+    void addStored(String name, UsageView usage) {
+        if (usage.effect().equals("unused")) {
             ranks.remove(name);
         } else {
             ranks.put(name, STORED);
@@ -95,6 +98,6 @@ final class CollectionForms {
     }
 
     private static String text(Map<String, Json> values, String name) {
-        return values.getOrDefault(name, Json.EMPTY).text("value");
+        return ValueFormat.orEmpty(values.getOrDefault(name, Json.EMPTY).as(ValueView.class).value());
     }
 }

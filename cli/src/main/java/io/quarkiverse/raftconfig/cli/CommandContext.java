@@ -4,7 +4,6 @@ import java.io.InputStream;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -17,9 +16,12 @@ import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.api.Page;
+import io.quarkiverse.raftconfig.api.cluster.StatusView;
 import io.quarkiverse.raftconfig.cli.client.CommandFailure;
 import io.quarkiverse.raftconfig.cli.client.ExitCode;
 import io.quarkiverse.raftconfig.cli.client.Json;
+import io.quarkiverse.raftconfig.cli.client.Received;
 import io.quarkiverse.raftconfig.cli.client.Request;
 import io.quarkiverse.raftconfig.cli.client.Response;
 import io.quarkiverse.raftconfig.cli.client.StoreClient;
@@ -86,7 +88,7 @@ final class CommandContext {
     /** Each with its name or URLs, as the user has typed them; null for the default. */
     private final Map<StoreClient, @Nullable String> stores = new HashMap<>();
     /** A report asks for it with each change. */
-    private final Map<StoreClient, Json> embeddings = new HashMap<>();
+    private final Map<StoreClient, StatusView.Application> embeddings = new HashMap<>();
     private @Nullable StoreClient store;
     private boolean hasReadInput;
     private String commandName = "";
@@ -109,7 +111,8 @@ final class CommandContext {
 
     /** Called when the arguments are parsed. */
     void select(CommandSpec subcommand) {
-        Object first = subcommand.positionalParameters().isEmpty() ? null : subcommand.positionalParameters().get(0).getValue();
+        Object first = subcommand.positionalParameters().isEmpty() ? null
+                : subcommand.positionalParameters().getFirst().getValue();
         commandName = subcommand.name();
         Set<String> options = new HashSet<>(subcommand.optionsMap().keySet());
         WriteOptions.of(subcommand).ifPresent(write -> {
@@ -185,16 +188,18 @@ final class CommandContext {
         }
     }
 
-    /** Reads pages until it has {@code limit} entries of the list {@code field}. Returns them as one page. */
-    Json readPages(Request request, String field, int limit) {
+    /** Reads pages until it has {@code limit} entries. Returns them as one page. */
+    <T extends Record & Page<?>> Received<T> readPages(Request request, Class<T> type, int limit) {
         List<Json> entries = new ArrayList<>();
-        Json page;
-        do {
-            page = store().send(request.with("limit", Math.min(PAGE, limit - entries.size()))).json();
-            entries.addAll(page.list(field));
-            request.with("after", page.text("next"));
-        } while (page.has("next") && entries.size() < limit);
-        return page.with(field, entries);
+        while (true) {
+            Received<T> page = store().send(request.with("limit", Math.min(PAGE, limit - entries.size()))).received(type);
+            boolean isFirst = entries.isEmpty();
+            entries.addAll(page.jsonOf(page.value().entries()));
+            if (page.value().next() == null || entries.size() >= limit) {
+                return isFirst ? page : page.with(page.value().entries(), entries);
+            }
+            request.with("after", page.value().next());
+        }
     }
 
     List<String> doubts() {
@@ -229,8 +234,8 @@ final class CommandContext {
     }
 
     /** @param forPeople gets the result with the names that the user knows */
-    void showOwn(Json result, Function<Json, List<String>> forPeople) {
-        show(result, () -> forPeople.apply(OwnNames.shorten(result, application)));
+    <T extends Record> void showOwn(Json result, Class<T> type, Function<T, List<String>> forPeople) {
+        show(result, () -> forPeople.apply(OwnNames.shorten(result, application).as(type)));
     }
 
     WriteReport writeReport(StoreClient written) {
@@ -241,14 +246,15 @@ final class CommandContext {
     WriteReport writeReport(StoreClient written, @Nullable String owner) {
         boolean restarts = writeOptions != null && writeOptions.willRestart();
         return new WriteReport(remedies, owner, stores.get(written), restarts ? null : new RestartAdvice(written), false,
-                List::of, () -> embedding(written).text("name"));
+                List::of, () -> embedding(written).name());
     }
 
     /** The application that embeds {@code target}. Empty for any other store, and if the store does not answer. */
-    private Json embedding(StoreClient target) {
+    private StatusView.Application embedding(StoreClient target) {
         return embeddings.computeIfAbsent(target, it -> {
-            Json own = it.tryToRead(Request.get("status").withoutTimeout()).at("application");
-            return embeds(own) ? own : Json.EMPTY;
+            StatusView.Application own = it.tryToRead(Request.get("status").withoutTimeout()).as(StatusView.class)
+                    .application();
+            return embeds(own) ? own : new StatusView.Application("", null, List.of());
         });
     }
 
@@ -261,20 +267,20 @@ final class CommandContext {
     }
 
     /**
-     * The application in which the store is embedded, with {@code name} and {@code profiles}.
+     * The application in which the store is embedded.
      *
      * @param usage the error if the store is one for several applications. Its own application then has own properties
      */
-    Json embeddingApplication(String usage) {
-        Json own = store().status().at("application");
+    StatusView.Application embeddingApplication(String usage) {
+        StatusView.Application own = store().status().value().application();
         if (!embeds(own)) {
             throw CommandFailure.usage(usage);
         }
         return own;
     }
 
-    private static boolean embeds(Json own) {
-        return own.has("name") && !own.texts("profiles").contains(own.text("name"));
+    private static boolean embeds(StatusView.Application own) {
+        return !own.name().isEmpty() && !own.profiles().contains(own.name());
     }
 
     /** As {@link #profilesOf} the embedding application. Empty for any other store, and if the store does not answer. */
@@ -283,10 +289,8 @@ final class CommandContext {
     }
 
     /** In the order of {@code --profile}. The status has the strongest profile first. */
-    static List<String> profilesOf(Json application) {
-        List<String> profiles = new ArrayList<>(application.texts("profiles"));
-        Collections.reverse(profiles);
-        return profiles;
+    static List<String> profilesOf(StatusView.Application application) {
+        return application.profiles().reversed();
     }
 
     /** Standard input, to read a file or a value. After that, the command can't read the answer to a question from it. */

@@ -1,17 +1,19 @@
 package io.quarkiverse.raftconfig.cli;
 
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.api.properties.PropertyPage;
 import io.quarkiverse.raftconfig.cli.client.CommandFailure;
 import io.quarkiverse.raftconfig.cli.client.Json;
 import io.quarkiverse.raftconfig.cli.client.Request;
 import io.quarkiverse.raftconfig.cli.client.StoreClient;
 import io.quarkiverse.raftconfig.cli.report.WriteReport;
+import io.quarkiverse.raftconfig.cli.report.WriteResponse;
 
 /**
  * A write of many properties, which the user sees first. It is made only if its names have not changed since its preview.
@@ -34,45 +36,46 @@ record ConfirmedWrite(CommandContext context, StoreClient store, @Nullable Strin
      *
      * @param isConfirmed whether to write without a question
      */
-    Json run(boolean isDryRun, boolean isConfirmed) {
+    WriteResponse run(boolean isDryRun, boolean isConfirmed) {
         StoreWrite write = new StoreWrite(context, store);
-        Result result = isDryRun ? new Result(preview(), Json.MISSING) : make(write, isConfirmed);
-        write.finish(result.response, () -> result.shown.isMissing() ? report.of(result.response)
-                : report.after(result.shown, result.response));
+        Result result = isDryRun ? new Result(preview(), null) : make(write, isConfirmed);
+        write.finish(result.response,
+                () -> result.shown == null ? report.of(result.response) : report.after(result.shown, result.response));
         return result.response;
     }
 
-    /** @param shown the preview that the user has confirmed; missing if there was none */
-    private record Result(Json response, Json shown) {
+    /** @param shown the preview that the user has confirmed; null if there was none */
+    private record Result(WriteResponse response, @Nullable WriteResponse shown) {
     }
 
     /** Whether the response to a dry run has nothing to write. */
-    private static boolean isEmpty(Json preview) {
-        return Stream.of("changes", "plans", "confirmed").allMatch(it -> preview.list(it).isEmpty());
+    private static boolean isEmpty(WriteResponse preview) {
+        return preview.changes().isEmpty() && preview.plans().isEmpty() && preview.confirmed().isEmpty();
     }
 
-    private Json preview() {
-        return completion.apply(store.send(request.apply(true).header("If-Match", "*")).json());
+    private WriteResponse preview() {
+        return WriteResponse.of(completion.apply(store.send(request.apply(true).header("If-Match", "*")).json()));
     }
 
     private Result make(StoreWrite write, boolean isConfirmed) {
-        Json shown = Json.MISSING;
+        WriteResponse shown = null;
         long deadline = store.deadline();
         while (true) {
-            String revision = store.send(context.request("GET", "properties").with("prefix", prefix).with("limit", 1)).json()
-                    .text("revision");
+            long revision = store.send(context.request("GET", "properties").with("prefix", prefix).with("limit", 1))
+                    .as(PropertyPage.class).revision();
             if (!isConfirmed) {
-                Json preview = preview();
+                WriteResponse preview = preview();
                 if (isEmpty(preview)) {
-                    return new Result(preview.with("dryRun", null).with("revision", Long.valueOf(revision)), Json.MISSING);
-                } else if (shown.isMissing() || !actions(preview).equals(actions(shown))) {
+                    return new Result(WriteResponse.of(preview.json().with("dryRun", null).with("revision", revision)), null);
+                } else if (shown == null || !actions(preview).equals(actions(shown))) {
                     context.confirm(report.beforeQuestion(preview), "Make these changes in " + store.title() + "?");
                     shown = preview;
                     deadline = store.deadline();
                 }
             }
             try {
-                return new Result(completion.apply(write.send(request.apply(false).ifMatch(revision))), shown);
+                Json response = write.send(request.apply(false).ifMatch(revision)).json();
+                return new Result(WriteResponse.of(completion.apply(response)), shown);
             } catch (CommandFailure failure) {
                 if (!failure.is("revision-mismatch") || System.nanoTime() - deadline > 0) {
                     throw failure;
@@ -82,11 +85,10 @@ record ConfirmedWrite(CommandContext context, StoreClient store, @Nullable Strin
     }
 
     /** What the user agrees to. Unlike the report, it has whole values. */
-    private static String actions(Json preview) {
-        return List
-                .of(preview.list("changes").stream()
-                        .map(it -> List.of(it.at("name"), it.at("old"), it.at("value"), it.at("replaces"))).toList(),
-                        preview.list("plans"), preview.list("drift"), preview.list("cancelled"))
-                .toString();
+    private static List<?> actions(WriteResponse preview) {
+        return List.of(
+                preview.changes().stream().map(it -> Arrays.asList(it.name(), it.old(), it.value(), it.notes().replaces()))
+                        .toList(),
+                preview.plans(), preview.drift(), preview.outcome().checks().cancelled());
     }
 }

@@ -6,6 +6,8 @@ import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.api.properties.ChangeView;
+import io.quarkiverse.raftconfig.api.properties.DiffView;
 import io.quarkiverse.raftconfig.cli.client.ExitCode;
 import io.quarkiverse.raftconfig.cli.client.Json;
 import io.quarkiverse.raftconfig.cli.client.StoreClient;
@@ -46,7 +48,7 @@ final class DiffCommand implements Callable<Integer> {
             context.terminal().note(stores.sameStoreWarning());
         }
         ExportedProperties export = stores.export(source);
-        List<Json> changes = export.differencesFrom(stores.export(target));
+        List<ChangeView> changes = export.differencesFrom(stores.export(target));
         if (export.names().isEmpty() && changes.isEmpty()) {
             KnownApplications.require(context, source, target);
             context.terminal().note("Neither store has such properties.");
@@ -54,8 +56,10 @@ final class DiffCommand implements Callable<Integer> {
         String summary = "From " + source.name() + " to " + target.name() + ": "
                 + ValueFormat.count(changes.size(), "difference")
                 + ".";
-        context.showOwn(Json.EMPTY.with("from", source.name()).with("to", target.name()).with("changes", changes),
-                shown -> Stream.concat(Stream.of(summary), shown.list("changes").stream().map(ChangeLines::of)).toList());
+        Json result = Json.EMPTY.with("from", source.name()).with("to", target.name()).with("changes",
+                changes.stream().map(Json::of).toList());
+        context.showOwn(result, DiffView.class,
+                shown -> Stream.concat(Stream.of(summary), shown.changes().stream().map(ChangeLines::of)).toList());
         return (reportsDifferences && !changes.isEmpty() ? ExitCode.DIFFERENT : ExitCode.DONE).number();
     }
 }

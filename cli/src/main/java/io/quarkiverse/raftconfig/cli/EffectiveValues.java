@@ -2,12 +2,21 @@ package io.quarkiverse.raftconfig.cli;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
+import io.quarkiverse.raftconfig.api.applications.ApplicationProperties;
+import io.quarkiverse.raftconfig.api.applications.ApplicationsView;
+import io.quarkiverse.raftconfig.api.applications.BuildView;
+import io.quarkiverse.raftconfig.api.applications.FailedPlace;
+import io.quarkiverse.raftconfig.api.applications.SchemaView;
+import io.quarkiverse.raftconfig.api.properties.PropertyView;
+import io.quarkiverse.raftconfig.api.properties.UsageView;
+import io.quarkiverse.raftconfig.api.properties.ValueView;
 import io.quarkiverse.raftconfig.cli.client.CommandFailure;
 import io.quarkiverse.raftconfig.cli.client.ExitCode;
 import io.quarkiverse.raftconfig.cli.client.Json;
@@ -23,7 +32,7 @@ final class EffectiveValues {
     /**
      * An instance does not report directories. These are the ordinals of {@code config/application.properties} and its YAML.
      */
-    private static final Set<String> ORDINALS_OF_CONFIG_DIRECTORY = Set.of("260", "265");
+    private static final Set<Long> ORDINALS_OF_CONFIG_DIRECTORY = Set.of(260L, 265L);
 
     /** The sources with the defaults of the code, and of Quarkus. */
     private static final Set<String> DEFAULTS = Set.of("DefaultValuesConfigSource", "Runtime Values");
@@ -38,7 +47,7 @@ final class EffectiveValues {
         this.context = context;
         this.application = context.application != null ? context.application
                 : context.embeddingApplication("--effective shows what one application uses. Add its name, as in --app orders.")
-                        .text("name");
+                        .name();
     }
 
     /** Returns one of the properties of {@link #read}, or fails. */
@@ -63,92 +72,101 @@ final class EffectiveValues {
     }
 
     private Json read(String prefix, boolean prefersElements) {
-        Json build = build();
-        Json schema = context.store()
-                .send(Request.get("applications", application, "schema").with("build", build.text("id")).withoutTimeout())
-                .json();
-        if (!schema.has("deployed")) {
+        BuildView build = build();
+        SchemaView schema = context.store()
+                .send(Request.get("applications", application, "schema").with("build", build.id()).withoutTimeout())
+                .as(SchemaView.class);
+        if (schema.deployed() == null) {
             context.terminal().note(application + " does not report the values of its files, so only stored ones are shown.");
         }
         StartupValues fixed = new StartupValues(build);
         fixed.describe().forEach(it -> context.terminal().note(it + "."));
         SortedMap<String, Json> byName = new TreeMap<>();
         CollectionForms forms = new CollectionForms(schema);
-        for (Json value : schema.list("deployed")) {
-            byName.put(value.text("name"), deployed(value, value));
-            forms.addDeployed(value.text("name"), value);
+        for (SchemaView.Deployed value : Objects.requireNonNullElse(schema.deployed(), List.<SchemaView.Deployed> of())) {
+            byName.put(value.name(),
+                    deployed(Json.EMPTY.with("name", value.name()).withAll(value.content()), value.source(), value.ordinal()));
+            forms.addDeployed(value.name(), value.ordinal());
         }
         Request stored = Request.get("applications", application, "effective").with("prefix", forms.widen(prefix))
-                .with("build", build.text("id")).withoutTimeout();
-        context.readPages(stored, "properties", Integer.MAX_VALUE).list("properties")
+                .with("build", build.id()).withoutTimeout();
+        context.readPages(stored, ApplicationProperties.class, Integer.MAX_VALUE).value().properties()
                 .forEach(it -> add(it, byName, forms, fixed));
         byName.keySet().removeAll(forms.superseded(byName, prefersElements));
         byName.keySet().removeIf(name -> !name.startsWith(prefix));
-        build.at("restartPending").texts("names")
+        build.restartPending().names()
                 .forEach(name -> byName.computeIfPresent(name, (same, it) -> it.with("restartPending", true)));
-        return Json.EMPTY.with("application", application).with("build", build.text("id")).with("properties",
+        return Json.EMPTY.with("application", application).with("build", build.id()).with("properties",
                 List.copyOf(byName.values()));
     }
 
     /** Adds a stored property, or the value that the application gets in its place. */
-    private void add(Json property, SortedMap<String, Json> byName, CollectionForms forms, StartupValues fixed) {
-        String name = OwnNames.withoutProfile(property.text("name"));
-        Json winner = property.at("shadowedBy");
-        boolean isFixed = winner.text("source").equals(StartupValues.SETTING);
-        if (property.isTrue("effective") || property.has("rejectedBy")) {
-            byName.put(name, stored(name, property));
-            forms.addStored(name, property);
-        } else if (winner.isMissing() && property.has("ignoredBy") && byName.containsKey(name)) {
-            byName.computeIfPresent(name, (same, deployed) -> deployed.with("ignoredBy", property.at("ignoredBy")));
+    private void add(ApplicationProperties.Entry entry, SortedMap<String, Json> byName, CollectionForms forms,
+            StartupValues fixed) {
+        String storedAs = entry.property().name();
+        String name = OwnNames.withoutProfile(storedAs);
+        UsageView usage = entry.usage();
+        UsageView.Shadow winner = usage.shadowedBy();
+        String source = winner == null ? "" : ValueFormat.orEmpty(winner.source());
+        boolean isFixed = source.equals(StartupValues.SETTING);
+        if (entry.effective() || !entry.rejectedBy().isEmpty()) {
+            byName.put(name, stored(name, entry));
+            forms.addStored(name, usage);
+        } else if (winner == null && !usage.ignoredBy().isEmpty() && byName.containsKey(name)) {
+            byName.computeIfPresent(name, (same, deployed) -> deployed.with("ignoredBy", usage.ignoredBy()));
         } else if (isFixed && fixed.areNone() && byName.containsKey(name)) {
-            byName.computeIfPresent(name, (same, deployed) -> deployed.with("overrides", property.text("name")));
-        } else if (isFixed || winner.isMissing()) {
+            byName.computeIfPresent(name, (same, deployed) -> deployed.with("overrides", storedAs));
+        } else if (isFixed || winner == null) {
             // Without a winner, the name is protected there, or a trial has replaced its value for a while.
             byName.put(name, Json.EMPTY.with("name", name).with("masked", true).with("origin", "unknown")
-                    .with("source", isFixed ? StartupValues.SETTING : "an unknown source")
-                    .with("overrides", property.text("name")));
-            forms.addStored(name, property);
-        } else if (!winner.text("source").equals("raft-config")) {
-            String other = OwnNames.withoutProfile(winner.text("name"));
+                    .with("source", isFixed ? StartupValues.SETTING : "an unknown source").with("overrides", storedAs));
+            forms.addStored(name, usage);
+        } else if (!source.equals("raft-config")) {
+            String other = OwnNames.withoutProfile(winner.name());
             String usedName = other.equals(forms.wholeOf(name)) || name.equals(forms.wholeOf(other)) ? other : name;
             Json known = byName.getOrDefault(usedName, Json.EMPTY.with("name", usedName).with("masked", true));
-            Json used = ValueFormat.isLogFilter(winner, name) ? logFilter(name, winner) : deployed(known, winner);
-            byName.put(usedName, used.with("overrides", property.text("name")));
-            forms.addDeployed(usedName, winner);
+            Json used = ValueFormat.isLogFilter(winner, name) ? logFilter(name, winner)
+                    : deployed(known, source, winner.ordinal());
+            byName.put(usedName, used.with("overrides", storedAs));
+            forms.addDeployed(usedName, winner.ordinal());
         }
     }
 
-    private Json build() {
-        List<Json> builds = context.store().send(Request.get("applications").withoutTimeout()).json().list("applications")
-                .stream().filter(it -> it.text("name").equals(application)).flatMap(it -> it.list("builds").stream()).toList();
+    private BuildView build() {
+        List<BuildView> builds = context.store().send(Request.get("applications").withoutTimeout()).as(ApplicationsView.class)
+                .buildsOf(application);
         if (builds.isEmpty()) {
             KnownApplications.require(context, context.store());
             throw new CommandFailure(ExitCode.NOT_FOUND,
                     "No instance of " + application + " runs. Without --effective, the command shows what is stored for it.");
         } else if (builds.size() > 1) {
             context.terminal().note(application + " runs in " + builds.size() + " builds. These are the values of "
-                    + builds.get(0).text("id") + ".");
+                    + builds.getFirst().id() + ".");
         }
-        return builds.get(0);
+        return builds.getFirst();
     }
 
-    private Json stored(String name, Json property) {
-        return property.only(Set.of("value", "masked", "revision", "effect", "rejectedBy", "ignoredBy")::contains)
-                .with("name", name)
-                .with("origin", property.text("name").equals("%" + application + "." + name) ? "own" : "shared")
-                .with("storedAs", property.text("name"));
+    private Json stored(String name, ApplicationProperties.Entry entry) {
+        PropertyView property = entry.property();
+        Json row = Json.of(new ValueView(property.value(), property.masked()));
+        row = property.revision() == 0 ? row : row.with("revision", property.revision());
+        UsageView usage = entry.usage();
+        row = usage.effect().isEmpty() ? row : row.with("effect", usage.effect());
+        row = usage.ignoredBy().isEmpty() ? row : row.with("ignoredBy", usage.ignoredBy());
+        row = entry.rejectedBy().isEmpty() ? row : row.with("rejectedBy", entry.rejectedBy().stream().map(Json::of).toList());
+        return row.with("name", name).with("origin", property.name().equals("%" + application + "." + name) ? "own" : "shared")
+                .with("storedAs", property.name());
     }
 
-    private static Json logFilter(String name, Json filter) {
-        Json value = filter.has("value") ? filter.only("value"::equals) : Json.EMPTY.with("masked", true);
-        return value.with("name", name).with("origin", "deployed").with("source", filter.text("name"));
+    private static Json logFilter(String name, UsageView.Shadow filter) {
+        String value = filter.content() == null ? null : filter.content().value();
+        return (value == null ? Json.EMPTY.with("masked", true) : Json.EMPTY.with("value", value)).with("name", name)
+                .with("origin", "deployed").with("source", filter.name());
     }
 
-    /** @param origin has the source of the value, and its ordinal */
-    private static Json deployed(Json value, Json origin) {
-        String source = origin.text("source");
+    private static Json deployed(Json value, String source, long ordinal) {
         Matcher file = FILE.matcher(source);
-        String directory = ORDINALS_OF_CONFIG_DIRECTORY.contains(origin.text("ordinal")) ? "config/" : "";
+        String directory = ORDINALS_OF_CONFIG_DIRECTORY.contains(ordinal) ? "config/" : "";
         return value.only(Set.of("name", "value", "masked")::contains)
                 .with("origin", DEFAULTS.contains(source) ? "default" : "deployed")
                 .with("source", file.matches() ? directory + file.group(1) : source);
@@ -176,7 +194,8 @@ final class EffectiveValues {
         if (property.has("restartPending")) {
             notes.add("an instance keeps an older value until it restarts");
         }
-        property.list("rejectedBy").forEach(it -> notes.add(it.text("place") + " keeps an older value: " + it.text("reason")));
+        property.list("rejectedBy").stream().map(it -> it.as(FailedPlace.class))
+                .forEach(it -> notes.add(it.place() + " keeps an older value: " + it.reason()));
         return notes.isEmpty() ? origin : origin + " (" + String.join("; ", notes) + ")";
     }
 }

@@ -9,7 +9,6 @@ import java.util.stream.Stream;
 import io.quarkiverse.raftconfig.cli.client.BoundedInput;
 import io.quarkiverse.raftconfig.cli.client.CommandFailure;
 import io.quarkiverse.raftconfig.cli.client.ExitCode;
-import io.quarkiverse.raftconfig.cli.report.OwnNames;
 import io.quarkiverse.raftconfig.cli.report.ProblemReport;
 import io.quarkiverse.raftconfig.cli.terminal.StreamKind;
 import picocli.CommandLine;
@@ -37,7 +36,7 @@ record ErrorHandler(
             return report(failure);
         }
         if (commands.stream().anyMatch(CommandLine::isUsageHelpRequested)) {
-            HelpLayout.apply(commands.get(0));
+            HelpLayout.apply(commands.getFirst());
         }
         int exitCode;
         try {
@@ -96,7 +95,7 @@ record ErrorHandler(
 
     /** Picocli would repeat the arguments, and one of them may be a secret. */
     private static String withoutValues(UnmatchedArgumentException error, String[] arguments) {
-        String first = error.getUnmatched().isEmpty() ? "" : error.getUnmatched().get(0).replaceFirst("(?s)=.*", "");
+        String first = error.getUnmatched().isEmpty() ? "" : error.getUnmatched().getFirst().replaceFirst("(?s)=.*", "");
         boolean hasDelimiter = List.of(arguments).contains("--");
         if (first.startsWith(hasDelimiter ? "--" : "-")) {
             return "Unknown option" + (first.matches("--[a-z-]+") ? " " + first : "") + "."
@@ -120,8 +119,7 @@ record ErrorHandler(
 
     private int report(CommandFailure failure) {
         if (!failure.problem().isMissing()) {
-            context.terminal()
-                    .note(ProblemReport.of(OwnNames.shorten(failure.problem(), context.application), context.remedies()));
+            context.terminal().note(ProblemReport.of(failure.problem(), context.application, context.remedies()));
             context.show(failure.problem(), List::of);
         }
         context.terminal().note(failure.lines());

@@ -11,9 +11,11 @@ import java.util.regex.Pattern;
 
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.api.cluster.StatusView;
 import io.quarkiverse.raftconfig.cli.client.Body;
 import io.quarkiverse.raftconfig.cli.client.BoundedInput;
 import io.quarkiverse.raftconfig.cli.client.Request;
+import io.quarkiverse.raftconfig.cli.report.ValueFormat;
 
 /**
  * The first line of an exported file, which says what the file was exported from. Its editor has seen all changes up to that
@@ -29,7 +31,7 @@ final class ExportNote {
 
     /** Empty if the store does not name its cluster. */
     static String line(CommandContext context, String revision, @Nullable String prefix) {
-        String cluster = context.store().tryToRead(Request.get("status")).text("clusterId");
+        String cluster = ValueFormat.orEmpty(context.store().tryToRead(Request.get("status")).as(StatusView.class).clusterId());
         String names = context.stored(Objects.requireNonNullElse(prefix, "")).replaceAll("[^!-~]", "?");
         return cluster.isEmpty() ? ""
                 : "# Exported at revision " + revision + " of cluster " + cluster + (names.isEmpty() ? "" : ", " + names + "*");

@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
+import io.quarkiverse.raftconfig.api.properties.ChangeView;
 import io.quarkiverse.raftconfig.cli.client.Json;
 
 /**
@@ -26,21 +27,20 @@ record ExportedProperties(CommandContext context, Json file, String revision) {
     }
 
     /** The changes that would make {@code target} equal to this. A secret differs only if one of the stores lacks its name. */
-    List<Json> differencesFrom(ExportedProperties target) {
+    List<ChangeView> differencesFrom(ExportedProperties target) {
         Set<String> here = names();
         Set<String> there = target.names();
         SortedSet<String> all = new TreeSet<>(here);
         all.addAll(there);
-        List<Json> changes = new ArrayList<>();
+        List<ChangeView> changes = new ArrayList<>();
         for (String name : all) {
             Json value = file.at(name);
             Json old = target.file.at(name);
             boolean isSecret = (here.contains(name) && value.isMissing()) || (there.contains(name) && old.isMissing());
             String type = !there.contains(name) ? "NEW" : !here.contains(name) ? "REMOVE" : "UPDATE";
             if (!type.equals("UPDATE") || (!isSecret && !value.text().equals(old.text()))) {
-                Json change = Json.EMPTY.with("name", context.stored(name)).with("type", type).with("value", value).with("old",
-                        old);
-                changes.add(isSecret ? change.with("masked", true) : change);
+                changes.add(new ChangeView(context.stored(name), type, null, value.isMissing() ? null : value.text(),
+                        old.isMissing() ? null : old.text(), isSecret, false, false, null, null));
             }
         }
         return changes;

@@ -1,8 +1,11 @@
 package io.quarkiverse.raftconfig.cli;
 
+import io.quarkiverse.raftconfig.api.properties.PropertyView;
+import io.quarkiverse.raftconfig.api.properties.ValueView;
 import io.quarkiverse.raftconfig.cli.client.CommandFailure;
 import io.quarkiverse.raftconfig.cli.client.ExitCode;
 import io.quarkiverse.raftconfig.cli.client.Json;
+import io.quarkiverse.raftconfig.cli.report.ValueFormat;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -29,13 +32,15 @@ final class GetCommand implements Runnable {
     @Override
     public void run() {
         Json property = isEffective ? effective() : stored();
-        String value = property.text("value");
+        ValueView content = property.as(ValueView.class);
+        String value = ValueFormat.orEmpty(content.value());
         if (context.printsJson) {
             context.terminal().printJson(property.toString());
-        } else if (property.has("masked")) {
-            throw new CommandFailure(ExitCode.REJECTED, property.text("name") + (property.has("source")
-                    ? " can't be shown: the application does not report secrets, its environment, earlier values, or values on trial."
-                    : " is a secret. The store never shows its value."));
+        } else if (content.masked()) {
+            throw new CommandFailure(ExitCode.REJECTED,
+                    property.as(PropertyView.class).name() + (isEffective && property.has("source")
+                            ? " can't be shown: the application does not report secrets, its environment, earlier values, or values on trial."
+                            : " is a secret. The store never shows its value."));
         } else {
             // As set --stdin expects it: only a value of several lines has its own line breaks.
             context.terminal().printDocument(value.contains("\n") || value.contains("\r") ? value : value + "\n");

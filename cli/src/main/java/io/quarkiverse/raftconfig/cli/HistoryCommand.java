@@ -12,8 +12,13 @@ import java.util.function.Predicate;
 
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.api.Page;
+import io.quarkiverse.raftconfig.api.properties.ChangeView;
+import io.quarkiverse.raftconfig.api.properties.PropertyHistory;
+import io.quarkiverse.raftconfig.api.properties.RevisionPage;
+import io.quarkiverse.raftconfig.api.properties.RevisionView;
 import io.quarkiverse.raftconfig.cli.client.CommandFailure;
-import io.quarkiverse.raftconfig.cli.client.Json;
+import io.quarkiverse.raftconfig.cli.client.Received;
 import io.quarkiverse.raftconfig.cli.client.Request;
 import io.quarkiverse.raftconfig.cli.report.ChangeLines;
 import io.quarkiverse.raftconfig.cli.report.ValueFormat;
@@ -56,21 +61,32 @@ final class HistoryCommand implements Runnable {
             throw CommandFailure.usage("Give either a name or --prefix.");
         }
         Instant start = since == null ? null : timeOf(since);
-        Json stored = name == null ? context.readPages(revisions(prefix, start), "revisions", limit) : historyOf(name, start);
-        if (stored.list("revisions").isEmpty()) {
+        Received<? extends Page<?>> history = name == null
+                ? context.readPages(revisions(prefix, start), RevisionPage.class, limit)
+                : historyOf(name, start);
+        if (history.value().entries().isEmpty()) {
             KnownApplications.warnIfUnknown(context);
         }
-        context.showOwn(stored, history -> {
-            Table table = new Table("REVISION", "AT", "BY", "CHANGE", "COMMENT");
-            for (Json revision : history.list("revisions")) {
-                List<String> changes = changes(revision, history);
-                table.add(revision.text("revision"), ValueFormat.time(revision.text("at")), revision.text("by"),
-                        changes.isEmpty() ? "(no property: a token or a webhook)" : changes.get(0),
-                        ValueFormat.cell(revision.text("comment")));
-                changes.stream().skip(1).forEach(it -> table.add("", "", "", it));
-            }
-            return table.lines();
-        });
+        if (history.value() instanceof PropertyHistory) {
+            context.showOwn(history.json(), PropertyHistory.class, shown -> table(shown.revisions().stream()
+                    .map(it -> new RevisionView(it.head(), List.of(it.changeOf(shown.name())), it.byLeader(), null, List.of()))
+                    .toList()));
+        } else {
+            context.showOwn(history.json(), RevisionPage.class, shown -> table(shown.revisions()));
+        }
+    }
+
+    private static List<String> table(List<RevisionView> revisions) {
+        Table table = new Table("REVISION", "AT", "BY", "CHANGE", "COMMENT");
+        for (RevisionView revision : revisions) {
+            RevisionView.Head head = revision.head();
+            List<String> changes = changes(revision);
+            table.add(String.valueOf(head.revision()), ValueFormat.time(head.at()), head.by(),
+                    changes.isEmpty() ? "(no property: a token or a webhook)" : changes.getFirst(),
+                    ValueFormat.cell(head.comment()));
+            changes.stream().skip(1).forEach(it -> table.add("", "", "", it));
+        }
+        return table.lines();
     }
 
     private Request revisions(@Nullable String below, @Nullable Instant start) {
@@ -78,46 +94,45 @@ final class HistoryCommand implements Runnable {
     }
 
     /** If no property has this name now, it may be that of a list that is stored by element. */
-    private Json historyOf(String property, @Nullable Instant start) {
-        Json own;
+    private Received<? extends Page<?>> historyOf(String property, @Nullable Instant start) {
+        Received<PropertyHistory> own;
         try {
             own = historyOfProperty(property, start);
         } catch (CommandFailure failure) {
-            Optional<Json> ofList = failure.is("not-found") ? historyOfList(property, start) : Optional.empty();
+            Optional<Received<RevisionPage>> ofList = failure.is("not-found") ? historyOfList(property, start)
+                    : Optional.empty();
             return ofList.orElseThrow(() -> failure);
         }
-        boolean isAbsent = own.list("revisions").stream().limit(1).allMatch(it -> it.text("type").equals("REMOVE"));
-        return isAbsent ? historyOfList(property, start).orElse(own) : own;
+        boolean isAbsent = own.value().revisions().stream().limit(1).allMatch(it -> it.type().equals("REMOVE"));
+        Optional<Received<RevisionPage>> ofList = isAbsent ? historyOfList(property, start) : Optional.empty();
+        return ofList.isPresent() ? ofList.get() : own;
     }
 
     /** Of both its forms. Empty if no element has changed. */
-    private Optional<Json> historyOfList(String list, @Nullable Instant start) {
+    private Optional<Received<RevisionPage>> historyOfList(String list, @Nullable Instant start) {
         String stored = context.stored(list);
-        Predicate<Json> isElement = change -> AbsentName.isOfList(change.text("name"), stored);
+        Predicate<ChangeView> isElement = change -> AbsentName.isOfList(change.name(), stored);
         // The prefix also covers longer names.
-        Json all = AbsentName.pagesIfAllowed(context, revisions(list, start), "revisions", Integer.MAX_VALUE);
-        List<Json> revisions = all.list("revisions").stream()
-                .map(it -> it.with("changes",
-                        it.list("changes").stream().filter(isElement.or(change -> change.text("name").equals(stored)))
-                                .toList()))
-                .filter(it -> !it.list("changes").isEmpty()).toList();
-        return revisions.stream().flatMap(it -> it.list("changes").stream()).anyMatch(isElement)
-                ? Optional.of(all.with("revisions", revisions.stream().limit(Math.max(limit, 0)).toList()))
-                : Optional.empty();
+        Received<RevisionPage> all = AbsentName.pagesIfAllowed(context, revisions(list, start), RevisionPage.class);
+        List<List<ChangeView>> changes = all.value().revisions().stream().map(RevisionView::changes).toList();
+        if (changes.stream().flatMap(List::stream).noneMatch(isElement)) {
+            return Optional.empty();
+        }
+        return Optional.of(all.keepingInEach(changes, isElement.or(change -> change.name().equals(stored)))
+                .keeping(RevisionPage::revisions, it -> !it.changes().isEmpty()).first(RevisionPage::revisions, limit));
     }
 
     /** The store does not filter the history of one property. */
-    private Json historyOfProperty(String property, @Nullable Instant start) {
+    private Received<PropertyHistory> historyOfProperty(String property, @Nullable Instant start) {
         Request request = context.request("GET", "properties", property, "history");
         if (start == null && by == null) {
-            return context.readPages(request, "revisions", limit);
+            return context.readPages(request, PropertyHistory.class, limit);
         }
         String part = by == null ? "" : by.toLowerCase(Locale.ROOT);
-        Json all = context.readPages(request, "revisions", Integer.MAX_VALUE);
-        return all.with("revisions", all.list("revisions").stream()
-                .filter(it -> it.text("by").toLowerCase(Locale.ROOT).contains(part))
-                .filter(it -> start == null || !Instant.parse(it.text("at")).isBefore(start)).limit(Math.max(limit, 0))
-                .toList());
+        return context.readPages(request, PropertyHistory.class, Integer.MAX_VALUE)
+                .keeping(PropertyHistory::revisions, it -> it.head().by().toLowerCase(Locale.ROOT).contains(part))
+                .keeping(PropertyHistory::revisions, it -> start == null || !Instant.parse(it.head().at()).isBefore(start))
+                .first(PropertyHistory::revisions, limit);
     }
 
     private static Instant timeOf(String text) {
@@ -132,20 +147,17 @@ final class HistoryCommand implements Runnable {
         }
     }
 
-    /** The cause comes first. In the history of one property, the revision itself has the fields of the change. */
-    private List<String> changes(Json revision, Json history) {
-        List<Json> changes = history.has("name") ? List.of(revision.with("name", history.at("name")))
-                : revision.list("changes");
-        List<String> lines = new ArrayList<>(ChangeLines.ofCause(revision.at("cause")));
-        lines.addAll(changes.stream().map(it -> switch (it.text("type")) {
-            case "REMOVE" -> "- " + it.text("name") + ": " + ValueFormat.oldCell(it);
-            case "NEW" -> "+ " + it.text("name") + ": " + ValueFormat.cell(it);
-            default -> "~ " + it.text("name") + ": " + ValueFormat.oldCell(it) + " -> " + ValueFormat.cell(it);
-        } + (it.has("revealed") ? " (" + ChangeLines.REVEALED + ")" : "")).toList());
-        revision.list("plans")
-                .forEach(it -> lines.add("plan for " + it.text("name") + ": " + it.text("event").toLowerCase(Locale.ROOT)));
-        if (revision.has("proposal")) {
-            lines.add("proposal " + revision.at("proposal").text("revision") + ": " + revision.at("proposal").text("event"));
+    /** The cause comes first. */
+    private static List<String> changes(RevisionView revision) {
+        List<String> lines = new ArrayList<>(ChangeLines.ofCause(revision.head().cause()));
+        lines.addAll(revision.changes().stream().map(it -> switch (it.type()) {
+            case "REMOVE" -> "- " + it.name() + ": " + ValueFormat.oldCell(it);
+            case "NEW" -> "+ " + it.name() + ": " + ValueFormat.cell(it);
+            default -> "~ " + it.name() + ": " + ValueFormat.oldCell(it) + " -> " + ValueFormat.cell(it);
+        } + (it.revealed() ? " (" + ChangeLines.REVEALED + ")" : "")).toList());
+        revision.plans().forEach(it -> lines.add("plan for " + it.plan().name() + ": " + it.event().toLowerCase(Locale.ROOT)));
+        if (revision.proposal() != null) {
+            lines.add("proposal " + revision.proposal().revision() + ": " + revision.proposal().event());
         }
         return lines;
     }

@@ -7,8 +7,8 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.cli.client.Body;
-import io.quarkiverse.raftconfig.cli.client.Json;
 import io.quarkiverse.raftconfig.cli.client.Request;
+import io.quarkiverse.raftconfig.cli.report.WriteResponse;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -64,9 +64,10 @@ final class ImportCommand implements Runnable {
      */
     private String sourceThatOnlyAdds(Body content, GitFile origin) {
         String usual = source == null ? origin.path() : source;
-        Json preview = context.store().send(request(content, origin, usual, true).header("If-Match", "*")).json();
-        boolean onlyAdds = preview.list("changes").stream().allMatch(it -> it.text("type").equals("NEW"));
-        return onlyAdds ? usual : usual + "#" + preview.text("revision");
+        WriteResponse preview = WriteResponse
+                .of(context.store().send(request(content, origin, usual, true).header("If-Match", "*")).json());
+        boolean onlyAdds = preview.changes().stream().allMatch(it -> it.type().equals("NEW"));
+        return onlyAdds ? usual : usual + "#" + preview.revision();
     }
 
     private Request request(Body content, GitFile origin, String sourceName, boolean asDryRun) {

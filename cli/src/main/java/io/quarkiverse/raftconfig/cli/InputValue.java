@@ -1,16 +1,14 @@
 package io.quarkiverse.raftconfig.cli;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 import io.quarkiverse.raftconfig.cli.client.CommandFailure;
-import io.quarkiverse.raftconfig.cli.terminal.UnicodeText;
 import io.quarkiverse.raftconfig.cli.terminal.StreamKind;
 import io.quarkiverse.raftconfig.cli.terminal.Terminal;
+import io.quarkiverse.raftconfig.cli.terminal.UnicodeText;
 
 /**
  * Reads a value from standard input or a file. Nobody can look at a stored secret, so this rejects or reports whatever looks

@@ -1,8 +1,11 @@
 package io.quarkiverse.raftconfig.cli;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
+import io.quarkiverse.raftconfig.api.applications.ApplicationsView;
 import io.quarkiverse.raftconfig.cli.client.Json;
 import io.quarkiverse.raftconfig.cli.client.Request;
 import io.quarkiverse.raftconfig.cli.client.StoreClient;
@@ -18,24 +21,21 @@ final class InstanceQuestions {
     private InstanceQuestions() {
     }
 
-    /**
-     * @param applications as {@code GET /applications} lists them
-     * @return a response for each one that was asked; with only the name of the application if the request has failed
-     */
-    static List<Json> ask(StoreClient store, List<Json> applications) {
-        return chosen(applications).stream().map(it -> it.text("name")).map(name -> {
-            Json answer = store.tryToRead(Request.get("applications", name, "instances").withoutTimeout());
-            return answer.has("instances") ? answer : Json.EMPTY.with("application", name);
-        }).toList();
+    /** By name, the response for each application that was asked; missing if the request has failed. */
+    static Map<String, Json> ask(StoreClient store, List<ApplicationsView.Application> applications) {
+        Map<String, Json> answers = new LinkedHashMap<>();
+        chosen(applications).forEach(it -> answers.put(it.name(),
+                store.tryToRead(Request.get("applications", it.name(), "instances").withoutTimeout())));
+        return answers;
     }
 
-    private static List<Json> chosen(List<Json> all) {
+    private static List<ApplicationsView.Application> chosen(List<ApplicationsView.Application> all) {
         if (all.size() == 1 || areFew(all)) {
             return all;
         }
-        List<Json> chosen = new ArrayList<>();
-        for (Json application : all) {
-            if (application.number("notReady", 0) > 0) {
+        List<ApplicationsView.Application> chosen = new ArrayList<>();
+        for (ApplicationsView.Application application : all) {
+            if (application.notReady() > 0) {
                 chosen.add(application);
                 if (!areFew(chosen)) {
                     chosen.removeLast();
@@ -45,8 +45,8 @@ final class InstanceQuestions {
         return chosen;
     }
 
-    private static boolean areFew(List<Json> applications) {
+    private static boolean areFew(List<ApplicationsView.Application> applications) {
         return applications.size() <= APPLICATIONS_MAX
-                && applications.stream().mapToLong(it -> it.number("instances", 0)).sum() <= INSTANCES_MAX;
+                && applications.stream().mapToLong(it -> it.instances()).sum() <= INSTANCES_MAX;
     }
 }

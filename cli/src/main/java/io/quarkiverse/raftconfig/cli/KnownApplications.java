@@ -7,9 +7,9 @@ import java.util.TreeSet;
 
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.api.applications.ApplicationsView;
 import io.quarkiverse.raftconfig.cli.client.CommandFailure;
 import io.quarkiverse.raftconfig.cli.client.ExitCode;
-import io.quarkiverse.raftconfig.cli.client.Json;
 import io.quarkiverse.raftconfig.cli.client.Request;
 import io.quarkiverse.raftconfig.cli.client.StoreClient;
 
@@ -42,12 +42,12 @@ final class KnownApplications {
         }
         SortedSet<String> known = new TreeSet<>();
         for (StoreClient store : stores) {
-            Json all = store.tryToRead(Request.get("applications").withoutTimeout());
-            if (!all.has("notRunning")) {
+            ApplicationsView all = store.tryToRead(Request.get("applications").withoutTimeout(), ApplicationsView.class);
+            if (all == null) {
                 return Optional.empty();
             }
-            known.addAll(all.texts("notRunning"));
-            all.list("applications").forEach(it -> known.add(it.text("name")));
+            known.addAll(all.notRunning());
+            all.applications().forEach(it -> known.add(it.name()));
         }
         if (known.contains(application)) {
             return Optional.empty();

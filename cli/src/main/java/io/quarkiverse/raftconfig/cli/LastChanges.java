@@ -3,12 +3,17 @@ package io.quarkiverse.raftconfig.cli;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.api.properties.CauseView;
+import io.quarkiverse.raftconfig.api.properties.PropertyPage;
+import io.quarkiverse.raftconfig.api.properties.RevisionPage;
+import io.quarkiverse.raftconfig.api.properties.RevisionView;
 import io.quarkiverse.raftconfig.cli.client.CommandFailure;
-import io.quarkiverse.raftconfig.cli.client.Json;
 import io.quarkiverse.raftconfig.cli.client.Request;
+import io.quarkiverse.raftconfig.cli.report.ValueFormat;
 
 /**
  * When the properties of an export were last written or removed. If the store does not show that, or if they have changed since
@@ -23,26 +28,31 @@ record LastChanges(Map<String, Long> bySource) {
     /** @param exported the revision of the export */
     static LastChanges read(CommandContext context, boolean isLocal, @Nullable String prefix, long exported) {
         LastChanges unknown = new LastChanges(Map.of("", exported));
-        Json history = context.store().tryToRead(request(context, "revisions", isLocal, prefix).with("limit", REVISIONS_MAX));
-        // Only the history shows a removal.
-        List<Json> newest = history.list("revisions").stream().filter(it -> !it.list("changes").isEmpty()).limit(1).toList();
-        if (history.number("revision", -1) < exported || (newest.isEmpty() && history.has("next"))) {
+        RevisionPage history = context.store()
+                .tryToRead(request(context, "revisions", isLocal, prefix).with("limit", REVISIONS_MAX), RevisionPage.class);
+        if (history == null || history.revision() < exported) {
             return unknown;
         }
-        Json stored;
+        // Only the history shows a removal.
+        List<RevisionView> newest = history.revisions().stream().filter(it -> !it.changes().isEmpty()).limit(1).toList();
+        if (newest.isEmpty() && history.next() != null) {
+            return unknown;
+        }
+        PropertyPage stored;
         try {
-            stored = context.readPages(request(context, "properties", isLocal, prefix), "properties", Integer.MAX_VALUE);
+            stored = context.readPages(request(context, "properties", isLocal, prefix), PropertyPage.class, Integer.MAX_VALUE)
+                    .value();
         } catch (CommandFailure e) {
             return unknown;
         }
         Map<String, Long> bySource = new HashMap<>();
-        for (Json revision : newest) {
-            Json cause = revision.at("cause");
-            bySource.put((cause.has("of") ? cause.at("of") : cause).text("source"), revision.number("revision", exported));
+        for (RevisionView revision : newest) {
+            CauseView cause = revision.head().cause();
+            bySource.put(ValueFormat.orEmpty(Objects.requireNonNullElse(cause.of(), cause).source()),
+                    revision.head().revision());
         }
-        stored.list("properties")
-                .forEach(it -> bySource.merge(it.text("importedFrom"), it.number("revision", exported), Math::max));
-        boolean isOfOtherState = stored.number("revision", -1) < exported
+        stored.properties().forEach(it -> bySource.merge(it.importedFrom(), it.revision(), Math::max));
+        boolean isOfOtherState = stored.revision() < exported
                 || bySource.values().stream().anyMatch(it -> it > exported);
         return isOfOtherState ? unknown : new LastChanges(bySource);
     }

@@ -9,7 +9,13 @@ import java.util.TreeMap;
 
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.api.properties.PlanList;
+import io.quarkiverse.raftconfig.api.properties.PlanView;
+import io.quarkiverse.raftconfig.api.properties.PropertyPage;
+import io.quarkiverse.raftconfig.api.properties.PropertyView;
+import io.quarkiverse.raftconfig.api.properties.ValueView;
 import io.quarkiverse.raftconfig.cli.client.Json;
+import io.quarkiverse.raftconfig.cli.client.Received;
 import io.quarkiverse.raftconfig.cli.report.OwnNames;
 import io.quarkiverse.raftconfig.cli.report.PlanReport;
 import io.quarkiverse.raftconfig.cli.report.ValueFormat;
@@ -45,32 +51,34 @@ final class ListCommand implements Runnable {
             context.show(values, () -> tableOfEffective(values));
             return;
         }
-        Json all = context.readPages(read.addTo(context.request("GET", "properties").with("prefix", prefix)), "properties",
-                Integer.MAX_VALUE);
-        context.showOwn(all, shown -> table(shown.list("properties"), plans()));
-        if (all.list("properties").isEmpty()) {
+        Received<PropertyPage> all = context.readPages(read.addTo(context.request("GET", "properties").with("prefix", prefix)),
+                PropertyPage.class, Integer.MAX_VALUE);
+        context.showOwn(all.json(), PropertyPage.class, shown -> table(shown.properties(), plans()));
+        if (all.value().properties().isEmpty()) {
             KnownApplications.warnIfUnknown(context);
         }
     }
 
     /** A property that begins later is not among the properties yet. */
-    private List<Json> plans() {
+    private List<PlanView> plans() {
         return read.revision != null ? List.of()
                 : OwnNames.shorten(
                         context.store().tryToRead(read.addTo(context.request("GET", "plans")).with("prefix", prefix)),
-                        context.application).list("plans");
+                        context.application).as(PlanList.class).plans();
     }
 
-    static List<String> table(List<Json> properties, List<Json> plans) {
+    static List<String> table(List<PropertyView> properties, List<PlanView> plans) {
         Map<String, String> planByName = new HashMap<>();
-        plans.forEach(it -> planByName.put(it.text("name"), PlanReport.cell(it)));
-        SortedMap<String, Json> byName = new TreeMap<>();
-        planByName.keySet().forEach(name -> byName.put(name, Json.EMPTY));
-        properties.forEach(it -> byName.put(it.text("name"), it));
+        plans.forEach(it -> planByName.put(it.name(), PlanReport.cell(it)));
+        SortedMap<String, String[]> rows = new TreeMap<>();
+        planByName.forEach((name, plan) -> rows.put(name, new String[] { name, "", "", "", "", plan }));
+        properties.forEach(it -> rows.put(it.name(),
+                new String[] { it.name(), ValueFormat.cell(it), ValueFormat.ifKnown(it.revision()),
+                        it.lastWrite().modifiedBy(), ValueFormat.time(it.lastWrite().modifiedAt()),
+                        planByName.getOrDefault(it.name(), "") }));
 
         Table table = new Table("NAME", "VALUE", "REVISION", "BY", "AT", plans.isEmpty() ? "" : "PLAN");
-        byName.forEach((name, it) -> table.add(name, ValueFormat.cell(it), it.text("revision"), it.text("modifiedBy"),
-                ValueFormat.time(it.text("modifiedAt")), planByName.getOrDefault(name, "")));
+        rows.values().forEach(table::add);
         return table.lines();
     }
 
@@ -82,7 +90,8 @@ final class ListCommand implements Runnable {
                     && property.text("name").startsWith("quarkus.");
             if (prefix != null || !isDefaultOfQuarkus) {
                 table.add(property.text("name"),
-                        property.has("masked") && property.has("source") ? "(hidden)" : ValueFormat.cell(property),
+                        property.has("masked") && property.has("source") ? "(hidden)"
+                                : ValueFormat.cell(property.as(ValueView.class)),
                         EffectiveValues.origin(property, context));
             }
         }

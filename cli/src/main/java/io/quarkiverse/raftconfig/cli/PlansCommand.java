@@ -2,6 +2,7 @@ package io.quarkiverse.raftconfig.cli;
 
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.api.properties.PlanList;
 import io.quarkiverse.raftconfig.cli.report.PlanReport;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -21,6 +22,7 @@ final class PlansCommand implements Runnable {
 
     @Override
     public void run() {
-        context.showOwn(context.store().send(context.request("GET", "plans").with("prefix", prefix)).json(), PlanReport::of);
+        context.showOwn(context.store().send(context.request("GET", "plans").with("prefix", prefix)).json(), PlanList.class,
+                PlanReport::of);
     }
 }

@@ -2,6 +2,8 @@ package io.quarkiverse.raftconfig.cli;
 
 import java.util.List;
 
+import io.quarkiverse.raftconfig.api.properties.ChangeView;
+import io.quarkiverse.raftconfig.api.writes.ImportNotes;
 import io.quarkiverse.raftconfig.cli.client.CommandFailure;
 import io.quarkiverse.raftconfig.cli.client.ExitCode;
 import io.quarkiverse.raftconfig.cli.client.Request;
@@ -59,9 +61,9 @@ final class PromoteCommand implements Runnable {
         }
         // The target does not list a setting that only its application can confirm, such as the password of a datasource.
         List<String> missingSecrets = export.differencesFrom(present).stream()
-                .filter(it -> it.has("masked") && it.text("type").equals("NEW")).map(it -> it.text("name")).toList();
+                .filter(it -> it.masked() && it.type().equals("NEW")).map(ChangeView::name).toList();
         new ConfirmedWrite(context, target, guards.prefix, asDryRun -> request(stores, export, asDryRun),
-                response -> missingSecrets.isEmpty() ? response : response.with("missingSecrets", missingSecrets))
+                response -> response.withAll(new ImportNotes(null, List.of(), List.of(), null, null, missingSecrets)))
                 .run(change.write.isDryRun, isConfirmed);
     }
 

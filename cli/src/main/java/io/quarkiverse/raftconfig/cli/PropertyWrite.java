@@ -1,24 +1,27 @@
 package io.quarkiverse.raftconfig.cli;
 
-import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
+import io.quarkiverse.raftconfig.api.properties.PropertyView;
+import io.quarkiverse.raftconfig.api.writes.WriteRequests;
 import io.quarkiverse.raftconfig.cli.client.CommandFailure;
-import io.quarkiverse.raftconfig.cli.client.Json;
 import io.quarkiverse.raftconfig.cli.client.Request;
+import io.quarkiverse.raftconfig.cli.report.Change;
+import io.quarkiverse.raftconfig.cli.report.WriteResponse;
 
 /** Sends the write of the properties that the user has named, and shows it with their old values, which the response lacks. */
 final class PropertyWrite {
     private PropertyWrite() {
     }
 
-    /** A request that changes all {@code values} in one revision. A field that is {@code null} removes its property. */
-    static Request ofSeveral(CommandContext context, Json values) {
+    /** A request that makes all {@code changes} in one revision. */
+    static Request ofSeveral(CommandContext context, List<WriteRequests.Change> changes) {
         // HttpURLConnection can't send PATCH.
-        return context.request("POST", "transactions").body(Json.EMPTY.with("success",
-                values.fieldNames().stream().map(it -> Json.EMPTY.with("name", it).with("value", values.at(it))).toList()));
+        return context.request("POST", "transactions").body(new WriteRequests.Transaction(null, List.of(), List.of(), changes));
     }
 
     /** Rejects what can't be one write. */
@@ -34,9 +37,9 @@ final class PropertyWrite {
     }
 
     /** Empty if the property does not exist. */
-    static Optional<Json> find(CommandContext context, String name) {
+    static Optional<PropertyView> find(CommandContext context, String name) {
         try {
-            return Optional.of(context.store().send(context.request("GET", "properties", name)).json());
+            return Optional.of(context.store().send(context.request("GET", "properties", name)).as(PropertyView.class));
         } catch (CommandFailure failure) {
             if (failure.is("not-found")) {
                 return Optional.empty();
@@ -48,31 +51,23 @@ final class PropertyWrite {
     static void send(CommandContext context, List<String> names, Request request) {
         StoreWrite write = new StoreWrite(context, context.store());
         // Without it, a store of the previous release treats a return to the earlier values as an undo.
-        Json response = write.send(request.prefer("intent=change"));
-        write.finish(response, () -> context.writeReport(context.store()).of(
-                names.size() == 1 ? withOldValue(context, names.get(0), response, response)
-                        : withOldValues(context, names, response)));
+        WriteResponse response = write.send(request.prefer("intent=change"));
+        write.finish(response,
+                () -> context.writeReport(context.store()).of(response.withOldValues(oldValues(context, names, response))));
     }
 
-    private static Json withOldValues(CommandContext context, Collection<String> names, Json response) {
-        return !response.has("changes") ? response
-                : response.with("changes", response.list("changes").stream()
-                        .map(change -> names.stream().filter(it -> context.stored(it).equals(change.text("name"))).findFirst()
-                                .map(name -> withOldValue(context, name, change, response)).orElse(change))
-                        .toList());
-    }
-
-    private static Json withOldValue(CommandContext context, String name, Json change, Json response) {
-        boolean removes = change.has("removed");
-        if (!change.has("name") || (!removes && change.number("version", 0) <= 1 && !change.has("planned"))) {
-            return change;
+    /** By their stored names. */
+    private static Map<String, PropertyView> oldValues(CommandContext context, List<String> names, WriteResponse response) {
+        Map<String, PropertyView> values = new HashMap<>();
+        for (Change change : response.changes()) {
+            boolean mayHaveExisted = change.isRemoval() || change.version() > 1 || change.planned() != null;
+            names.stream()
+                    .filter(name -> mayHaveExisted && (response.single() != null || context.stored(name).equals(change.name())))
+                    .findFirst()
+                    .map(name -> context.store().tryToRead(context.request("GET", "properties", name)
+                            .with("revision", response.isDryRun() ? null : response.revision() - 1), PropertyView.class))
+                    .ifPresent(old -> values.put(change.name(), old));
         }
-        Json old = context.store().tryToRead(context.request("GET", "properties", name).with("revision",
-                response.has("dryRun") ? null : response.number("revision", 1) - 1));
-        if (old.isMissing()) {
-            return change;
-        }
-        return change.with("type", removes ? "REMOVE" : "UPDATE").with("old", old.at("value")).with("oldMasked",
-                old.at("masked"));
+        return values;
     }
 }

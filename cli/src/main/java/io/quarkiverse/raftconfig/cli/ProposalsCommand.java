@@ -3,6 +3,8 @@ package io.quarkiverse.raftconfig.cli;
 import java.util.ArrayList;
 import java.util.List;
 
+import io.quarkiverse.raftconfig.api.properties.ProposalList;
+import io.quarkiverse.raftconfig.api.properties.ProposalView;
 import io.quarkiverse.raftconfig.cli.client.Json;
 import io.quarkiverse.raftconfig.cli.report.ProposalReport;
 import io.quarkiverse.raftconfig.cli.report.ValueFormat;
@@ -21,10 +23,10 @@ final class ProposalsCommand implements Runnable {
     public void run() {
         Json open = context.store().send(context.request("GET", "proposals")).json();
         context.show(open, () -> {
-            List<Json> proposals = open.list("proposals");
+            List<ProposalView> proposals = open.as(ProposalList.class).proposals();
             List<String> lines = new ArrayList<>(
                     List.of("The store has " + ValueFormat.count(proposals.size(), "proposal") + "."));
-            for (Json proposal : proposals) {
+            for (ProposalView proposal : proposals) {
                 lines.add("");
                 lines.addAll(ProposalReport.of(proposal));
             }

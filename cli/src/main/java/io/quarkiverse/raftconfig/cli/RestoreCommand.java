@@ -4,6 +4,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
+import io.quarkiverse.raftconfig.api.applications.TokenView;
+import io.quarkiverse.raftconfig.api.writes.WriteResults;
 import io.quarkiverse.raftconfig.cli.client.Body;
 import io.quarkiverse.raftconfig.cli.client.Json;
 import io.quarkiverse.raftconfig.cli.client.Request;
@@ -47,30 +49,31 @@ final class RestoreCommand implements Runnable {
         context.store().status();
         Json restored = context.store().send(new Request("POST", "restore").dryRun(isDryRun)
                 .body("application/octet-stream", backup).checkedBy("raft-config status")).json();
-        context.show(restored, () -> report(restored));
+        context.show(restored, () -> report(restored.as(WriteResults.Restored.class)));
     }
 
-    private List<String> report(Json restored) {
+    private List<String> report(WriteResults.Restored restored) {
         List<String> lines = new ArrayList<>();
-        lines.add((isDryRun ? "Dry run: the store can restore" : "Restored") + " revision " + restored.text("revision") + " of "
-                + ValueFormat.time(restored.text("takenAt")) + ". Properties: " + restored.text("properties") + ".");
+        lines.add((isDryRun ? "Dry run: the store can restore" : "Restored") + " revision " + restored.revision() + " of "
+                + ValueFormat.time(restored.takenAt()) + ". Properties: " + restored.properties() + ".");
         addTokens(lines, restored, true, "No service will start with these tokens, because this store has another peer secret.",
                 "Give it the quarkus.raft-config.peer.secret of the old store, or create new tokens:");
         addTokens(lines, restored, false, "Tokens in the backup. Withdraw again those that you have withdrawn since:");
-        if (restored.has("pausedWebhooks")) {
-            lines.addAll(List.of("", "Webhooks in the backup: " + restored.text("pausedWebhooks")
+        if (restored.pausedWebhooks() != null) {
+            lines.addAll(List.of("", "Webhooks in the backup: " + restored.pausedWebhooks()
                     + ". They are paused. Unless this is a rehearsal, run: raft-config webhook resume"
                     + (context.storeName == null ? "" : " --store " + context.storeName)));
         }
         return lines;
     }
 
-    private static void addTokens(List<String> lines, Json restored, boolean areInvalid, String... heading) {
-        List<Json> tokens = restored.list("tokens").stream().filter(it -> it.isTrue("invalid") == areInvalid).toList();
+    private static void addTokens(List<String> lines, WriteResults.Restored restored, boolean areInvalid, String... heading) {
+        List<TokenView> tokens = restored.tokens().stream().filter(it -> it.invalid() == areInvalid)
+                .map(WriteResults.RestoredToken::token).toList();
         if (!tokens.isEmpty()) {
             lines.add("");
             lines.addAll(List.of(heading));
-            tokens.forEach(it -> lines.add("! " + it.text("id") + " of " + it.text("application")));
+            tokens.forEach(it -> lines.add("! " + it.id() + " of " + it.application()));
         }
     }
 }

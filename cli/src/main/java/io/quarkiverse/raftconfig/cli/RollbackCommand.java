@@ -2,8 +2,9 @@ package io.quarkiverse.raftconfig.cli;
 
 import java.util.function.UnaryOperator;
 
-import io.quarkiverse.raftconfig.cli.client.Json;
+import io.quarkiverse.raftconfig.api.writes.WriteRequests;
 import io.quarkiverse.raftconfig.cli.client.Request;
+import io.quarkiverse.raftconfig.cli.report.WriteResponse;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -35,15 +36,15 @@ final class RollbackCommand implements Runnable {
 
     @Override
     public void run() {
-        Json response = new ConfirmedWrite(context, context.store(), prefix, this::request, UnaryOperator.identity())
+        WriteResponse response = new ConfirmedWrite(context, context.store(), prefix, this::request, UnaryOperator.identity())
                 .run(write.isDryRun, isConfirmed);
-        if (response.list("changes").isEmpty() && !response.has("proposal")) {
+        if (response.changes().isEmpty() && response.proposal() == null) {
             KnownApplications.warnIfUnknown(context);
         }
     }
 
     private Request request(boolean asDryRun) {
         return author.addTo(write.addTo(context.request("POST", "rollbacks"), asDryRun))
-                .body(Json.EMPTY.with("toRevision", revision).with("prefix", prefix));
+                .body(new WriteRequests.Rollback(null, prefix, revision));
     }
 }

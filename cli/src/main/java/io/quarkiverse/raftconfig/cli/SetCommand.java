@@ -7,11 +7,12 @@ import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.api.properties.PropertyView;
+import io.quarkiverse.raftconfig.api.writes.WriteRequests;
 import io.quarkiverse.raftconfig.cli.FurtherValues.Assignment;
 import io.quarkiverse.raftconfig.cli.client.Body;
 import io.quarkiverse.raftconfig.cli.client.CommandFailure;
 import io.quarkiverse.raftconfig.cli.client.ExitCode;
-import io.quarkiverse.raftconfig.cli.client.Json;
 import io.quarkiverse.raftconfig.cli.client.Request;
 import io.quarkiverse.raftconfig.cli.terminal.StreamKind;
 import picocli.CommandLine.Command;
@@ -83,7 +84,7 @@ final class SetCommand implements Runnable {
                         : Body.of(null, argument.getBytes(StandardCharsets.UTF_8)));
         if (argument == null || isNotSecret) {
             // The store overwrites a secret only with If-Match.
-            PropertyWrite.find(context, name).ifPresentOrElse(it -> request.ifMatch(it.text("revision")),
+            PropertyWrite.find(context, name).ifPresentOrElse(it -> request.ifMatch(it.revision()),
                     () -> PropertyWrite.find(context, name + "[0]").ifPresent(_ -> request.header("If-Match", "*")));
         }
         return request;
@@ -102,13 +103,10 @@ final class SetCommand implements Runnable {
         }
         // A wrong --store is reported before the user types a value.
         context.store();
-        Json values = Json.EMPTY;
-        for (Assignment it : inArguments) {
-            values = values.with(it.name(), it.text());
-        }
-        for (Assignment it : inFiles) {
-            values = values.with(it.name(), InputValue.readText(context, it.file(), it.name()));
-        }
+        List<WriteRequests.Change> values = new ArrayList<>();
+        inArguments.forEach(it -> values.add(new WriteRequests.Change(it.name(), it.text())));
+        inFiles.forEach(
+                it -> values.add(new WriteRequests.Change(it.name(), InputValue.readText(context, it.file(), it.name()))));
         Request request = PropertyWrite.ofSeveral(context, values);
         if (inFiles.isEmpty() && !isNotSecret) {
             return request;
@@ -121,7 +119,7 @@ final class SetCommand implements Runnable {
 
     /** The store leaves this check to a client that sends {@code If-Match}. */
     private void requireNoSecret(String property) {
-        if (PropertyWrite.find(context, property).filter(it -> it.has("masked")).isPresent()) {
+        if (PropertyWrite.find(context, property).filter(PropertyView::masked).isPresent()) {
             throw new CommandFailure(ExitCode.REJECTED, property + " is secret, so nothing was changed.",
                     "To overwrite it, pass the value with --and-file or --stdin.");
         }

@@ -10,6 +10,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Properties;
 
+import io.quarkiverse.raftconfig.api.applications.ApplicationsView;
+import io.quarkiverse.raftconfig.api.applications.BuildView;
+import io.quarkiverse.raftconfig.api.applications.StandaloneFileView;
+import io.quarkiverse.raftconfig.api.properties.PlanList;
 import io.quarkiverse.raftconfig.cli.client.CommandFailure;
 import io.quarkiverse.raftconfig.cli.client.ExitCode;
 import io.quarkiverse.raftconfig.cli.client.Json;
@@ -21,7 +25,7 @@ import io.quarkiverse.raftconfig.cli.client.Request;
  *
  * @param content as {@code GET /applications/{application}/standalone} returns it
  */
-record StandaloneFile(Json content) {
+record StandaloneFile(StandaloneFileView content) {
 
     /** Quarkus always loads this resource, whatever profile and locations a deployment sets. */
     private static final Path RESOURCE = Path.of("META-INF", "microprofile-config.properties");
@@ -42,19 +46,19 @@ record StandaloneFile(Json content) {
                 : context
                         .embeddingApplication(
                                 "--standalone writes the file of one application. Add its name, as in --app orders.")
-                        .text("name");
-        Json build = onlyBuild(context, context.store().send(Request.get("applications").withoutTimeout()).json(), application);
+                        .name();
+        BuildView build = onlyBuild(context, application);
         requireNoPlans(context, build);
-        Json content = context.store()
-                .send(Request.get("applications", application, "standalone").with("build", build.text("id")).withoutTimeout())
-                .json();
+        StandaloneFileView content = context.store()
+                .send(Request.get("applications", application, "standalone").with("build", build.id()).withoutTimeout())
+                .as(StandaloneFileView.class);
         requireNoDifferences(content, application);
         return new StandaloneFile(content);
     }
 
-    private static Json onlyBuild(CommandContext context, Json running, String application) {
-        List<Json> builds = running.list("applications")
-                .stream().filter(it -> it.text("name").equals(application)).flatMap(it -> it.list("builds").stream()).toList();
+    private static BuildView onlyBuild(CommandContext context, String application) {
+        List<BuildView> builds = context.store().send(Request.get("applications").withoutTimeout()).as(ApplicationsView.class)
+                .buildsOf(application);
         if (builds.isEmpty()) {
             KnownApplications.require(context, context.store());
             throw new CommandFailure(ExitCode.NOT_FOUND,
@@ -64,12 +68,12 @@ record StandaloneFile(Json content) {
                     application + " runs in " + builds.size()
                             + " builds, which may read other values. Finish the release first.");
         }
-        return builds.get(0);
+        return builds.getFirst();
     }
 
-    private static void requireNoPlans(CommandContext context, Json build) {
-        List<String> planned = context.store().send(Request.get("plans")).json().list("plans").stream()
-                .map(it -> it.text("name"))
+    private static void requireNoPlans(CommandContext context, BuildView build) {
+        List<String> planned = context.store().send(Request.get("plans")).as(PlanList.class).plans().stream()
+                .map(it -> it.name())
                 .filter(name -> !name.startsWith("%") || isOfProfile(name, build)).toList();
         if (!planned.isEmpty()) {
             throw new CommandFailure(ExitCode.REJECTED,
@@ -78,13 +82,13 @@ record StandaloneFile(Json content) {
         }
     }
 
-    private static boolean isOfProfile(String name, Json build) {
-        return build.texts("profiles").stream().anyMatch(profile -> name.startsWith("%" + profile + "."));
+    private static boolean isOfProfile(String name, BuildView build) {
+        return build.profiles().stream().anyMatch(profile -> name.startsWith("%" + profile + "."));
     }
 
-    private static void requireNoDifferences(Json content, String application) {
+    private static void requireNoDifferences(StandaloneFileView content, String application) {
         List<String> lines = new ArrayList<>();
-        content.list("differences").forEach(it -> lines.add("! " + it.text("name") + " " + it.text("reason") + "."));
+        content.differences().forEach(it -> lines.add("! " + it.name() + " " + it.reason() + "."));
         if (!lines.isEmpty()) {
             lines.addFirst("Without the store, " + application + " would not have the same values. No file was written.");
             throw new CommandFailure(ExitCode.REJECTED, lines.toArray(String[]::new));
@@ -105,7 +109,7 @@ record StandaloneFile(Json content) {
 
     /** The project may have that file already, with its own properties or with the export of another deployment. */
     private void requireNothingToLose(Path file) throws IOException {
-        String profile = "%" + content.text("profile") + ".";
+        String profile = "%" + content.profile() + ".";
         List<String> lines = Files.exists(file) ? Files.readAllLines(file, StandardCharsets.ISO_8859_1) : List.of();
         List<String> properties = lines.stream().filter(it -> !it.isBlank() && !it.startsWith("#")).toList();
         boolean isEarlierExport = !properties.isEmpty() && properties.getFirst().startsWith(ORDINAL)
@@ -119,8 +123,8 @@ record StandaloneFile(Json content) {
     private String text() {
         List<String> lines = new ArrayList<>(List.of(
                 "# Revision " + revision() + " of the store. The ordinal lets these values win against the other files.",
-                ORDINAL + content.number("ordinal", 0)));
-        content.list("properties").forEach(it -> lines.add(line(it.text("name"), it.text("value"))));
+                ORDINAL + content.ordinal()));
+        content.properties().forEach(it -> lines.add(line(it.name(), it.value())));
         return String.join("\n", lines) + "\n";
     }
 
@@ -138,13 +142,13 @@ record StandaloneFile(Json content) {
     }
 
     private long revision() {
-        return content.number("revision", 0);
+        return content.revision();
     }
 
     Json summary() {
         Json variables = Json.EMPTY;
-        for (Json secret : content.list("secrets")) {
-            variables = variables.with(secret.text("name"), secret.text("variable"));
+        for (StandaloneFileView.Secret secret : content.secrets()) {
+            variables = variables.with(secret.name(), secret.variable());
         }
         return Json.EMPTY.with("revision", revision()).with("secrets", variables.fieldNames()).with("variables", variables);
     }
@@ -154,9 +158,9 @@ record StandaloneFile(Json content) {
         if (!file.endsWith(RESOURCE)) {
             report.add("Add this file to the quarkus.config.locations that the deployment uses.");
         }
-        if (!content.list("secrets").isEmpty()) {
+        if (!content.secrets().isEmpty()) {
             report.addAll(List.of("", "Set these secrets as environment variables, with \\$ for each $ in a value:"));
-            content.list("secrets").forEach(it -> report.add("! " + it.text("name") + ": " + it.text("variable")));
+            content.secrets().forEach(it -> report.add("! " + it.name() + ": " + it.variable()));
         }
         return report;
     }

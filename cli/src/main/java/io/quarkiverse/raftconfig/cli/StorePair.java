@@ -41,18 +41,19 @@ record StorePair(CommandContext context, StoreClient source, StoreClient target,
             return null;
         }
         Caller caller = store.caller();
-        List<String> read = caller.view().texts("read");
+        List<String> read = caller.view().read();
         if (read.contains("") || caller.lacksAllRights()) {
             return null;
         }
-        Set<String> profiles = new TreeSet<>(caller.view().texts("sharedProfiles"));
+        Set<String> profiles = new TreeSet<>(Objects.requireNonNullElse(caller.view().sharedProfiles(), List.of()));
         read.stream().filter(it -> it.matches("%[^.]+\\."))
                 .forEach(it -> profiles.add(it.substring(1, it.length() - 1)));
         return profiles;
     }
 
     boolean areSame() {
-        return source.status().has("clusterId") && source.status().text("clusterId").equals(target.status().text("clusterId"));
+        String cluster = source.status().value().clusterId();
+        return cluster != null && cluster.equals(target.status().value().clusterId());
     }
 
     String sameStoreWarning() {

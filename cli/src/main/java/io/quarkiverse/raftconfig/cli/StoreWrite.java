@@ -7,12 +7,13 @@ import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.cli.client.Json;
+import io.quarkiverse.raftconfig.api.applications.ApplicationsView;
 import io.quarkiverse.raftconfig.cli.client.Request;
 import io.quarkiverse.raftconfig.cli.client.StoreClient;
 import io.quarkiverse.raftconfig.cli.report.ChangeUse;
 import io.quarkiverse.raftconfig.cli.report.RestartReport;
 import io.quarkiverse.raftconfig.cli.report.RunningApplications;
+import io.quarkiverse.raftconfig.cli.report.WriteResponse;
 import io.quarkiverse.raftconfig.cli.report.WrittenChanges;
 import io.quarkiverse.raftconfig.cli.restart.RestartAfterWrite;
 import io.quarkiverse.raftconfig.cli.restart.RestartOutcome;
@@ -37,26 +38,27 @@ final class StoreWrite {
         this.options = context.writeOptions();
     }
 
-    Json send(Request request) {
+    WriteResponse send(Request request) {
         if (options.willRestart()) {
             before = RunningApplications.tryToRead(store);
         }
-        return store.send(request).json();
+        return WriteResponse.of(store.send(request).json());
     }
 
     /** @param response to the write, or to the dry run that has found nothing to write */
-    void finish(Json response, Supplier<List<String>> forPeople) {
+    void finish(WriteResponse response, Supplier<List<String>> forPeople) {
         List<String> report = context.printsJson ? List.of() : forPeople.get();
         RestartOutcome outcome = RestartOutcome.NONE;
         if (options.willRestart()) {
             outcome = showAndRestart(response, report);
         } else {
-            context.show(response, () -> Stream.concat(report.stream(), offer(response).stream()).toList());
+            context.show(response.json(), () -> Stream.concat(report.stream(), offer(response).stream()).toList());
         }
         if (options.awaitsAll && !options.isDryRun) {
             Set<String> restarted = outcome.restarted();
             context.setDoubts(ChangeUse.doubts(response, restarted, () -> ChangeUse
-                    .doubtsAboutStored(store.tryToRead(Request.get("applications").withoutTimeout()), context.application,
+                    .doubtsAboutStored(store.tryToRead(Request.get("applications").withoutTimeout(), ApplicationsView.class),
+                            context.application,
                             restarted)));
         } else if (outcome.restarted().isEmpty()) {
             context.setDoubts(ChangeUse.failures(response));
@@ -64,7 +66,7 @@ final class StoreWrite {
         context.setShownDoubts(ChangeUse.failures(response).stream().filter(it -> report.contains("! " + it)).toList());
     }
 
-    private RestartOutcome showAndRestart(Json response, List<String> report) {
+    private RestartOutcome showAndRestart(WriteResponse response, List<String> report) {
         if (!context.printsJson) {
             context.terminal().print(report);
             context.terminal().print(report.size() > 1 ? List.of("") : List.of());
@@ -72,14 +74,14 @@ final class StoreWrite {
         RestartOutcome outcome = new RestartAfterWrite(context.restartContext(store, options.restartSettings()),
                 before != null ? before : RunningApplications.tryToRead(store), response,
                 before != null && UNDONE_AFTER_FAILED_START.contains(context.commandName())).run();
-        context.show(outcome.json().isMissing() ? response : response.with("restart", outcome.json()), List::of);
+        context.show(outcome.json().isMissing() ? response.json() : response.json().with("restart", outcome.json()), List::of);
         outcome.requireSuccess();
         return outcome;
     }
 
-    private List<String> offer(Json response) {
+    private List<String> offer(WriteResponse response) {
         // After a rejection by a bean, the report offers the undo, and a restart would probably fail.
-        return options.isDryRun || !response.list("rejectedBy").isEmpty() ? List.of()
+        return options.isDryRun || !response.rejectedBy().isEmpty() ? List.of()
                 : RestartReport.offer(new WrittenChanges(response).applicationsToRestart(), context.offeredCommands(store));
     }
 }

@@ -4,6 +4,10 @@ import java.util.List;
 
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.api.applications.CreatedToken;
+import io.quarkiverse.raftconfig.api.applications.TokenList;
+import io.quarkiverse.raftconfig.api.applications.TokenRequest;
+import io.quarkiverse.raftconfig.api.applications.TokenView;
 import io.quarkiverse.raftconfig.cli.client.CommandFailure;
 import io.quarkiverse.raftconfig.cli.client.ExitCode;
 import io.quarkiverse.raftconfig.cli.client.Json;
@@ -29,16 +33,17 @@ final class TokenCommand {
             @Option(names = "--profile", split = ",", paramLabel = "PROFILE", description = "The profiles whose shared properties it reads. Default: prod.") @Nullable List<String> profiles,
             @Option(names = { "-m",
                     "--comment" }, paramLabel = "TEXT", description = "What it is for.") @Nullable String comment) {
-        Json token = send(new Request("POST", "applications", application(), "tokens")
-                .body(Json.EMPTY.with("profiles", profiles).with("comment", comment)));
-        context.show(token, () -> List.of(token.text("token")));
+        Json response = send(
+                new Request("POST", "applications", application(), "tokens").body(new TokenRequest(profiles, comment)));
+        CreatedToken token = response.as(CreatedToken.class);
+        context.show(response, () -> List.of(token.token()));
         if (context.terminal().isClosed()) {
             throw new CommandFailure(ExitCode.OUTCOME_UNKNOWN,
                     "The token was created but not printed, because standard output is closed or its disk is full.",
-                    "Run: raft-config token withdraw " + token.text("id") + " --app " + application());
+                    "Run: raft-config token withdraw " + token.stored().id() + " --app " + application());
         }
-        if (!token.list("sharedSecrets").isEmpty()) {
-            context.terminal().note("This token also reads shared secrets: " + String.join(", ", token.texts("sharedSecrets")));
+        if (!token.sharedSecrets().isEmpty()) {
+            context.terminal().note("This token also reads shared secrets: " + String.join(", ", token.sharedSecrets()));
         }
     }
 
@@ -48,9 +53,12 @@ final class TokenCommand {
         Json tokens = send(Request.get("applications", application(), "tokens"));
         context.show(tokens, () -> {
             Table table = new Table("ID", "INSTANCES", "PROFILES", "BY", "AT", "COMMENT");
-            tokens.list("tokens").forEach(it -> table.add(it.text("id"), it.has("inUse") ? it.text("instances") : "unknown",
-                    String.join(",", it.texts("profiles")), it.text("by"), ValueFormat.time(it.text("at")),
-                    warning(it) + ValueFormat.cell(it.text("comment"))));
+            for (TokenList.Entry entry : tokens.as(TokenList.class).tokens()) {
+                TokenView token = entry.token();
+                table.add(token.id(), entry.inUse() == null ? "unknown" : String.valueOf(entry.instances()),
+                        String.join(",", token.profiles()),
+                        token.by(), ValueFormat.time(token.at()), warning(entry) + ValueFormat.cell(token.comment()));
+            }
             return table.lines();
         });
     }
@@ -63,24 +71,23 @@ final class TokenCommand {
             throw CommandFailure.usage("This is not the id of a token. raft-config token list shows the ids.");
         }
         // Afterwards, the store no longer counts its instances.
-        Json token = context.store().tryToRead(Request.get("applications", application(), "tokens")).list("tokens").stream()
-                .filter(it -> it.text("id").equals(id)).findFirst().orElse(Json.MISSING);
+        TokenList.Entry token = context.store().tryToRead(Request.get("applications", application(), "tokens"))
+                .as(TokenList.class).tokens().stream()
+                .filter(it -> it.token().id().equals(id) && it.inUse() != null).findFirst().orElse(null);
         context.show(send(new Request("DELETE", "applications", application(), "tokens", id)),
                 () -> List.of("The token " + id + " is withdrawn."));
-        if (!token.text("inUse").equals("false")) {
-            context.terminal().note(List.of(
-                    token.has(
-                            "inUse") ? "It was in use by " + ValueFormat.count(token.number("instances", 0), "instance") + "."
-                                    : "It is not known whether it was in use.",
+        if (token == null || Boolean.TRUE.equals(token.inUse())) {
+            context.terminal().note(List.of(token == null ? "It is not known whether it was in use."
+                    : "It was in use by " + ValueFormat.count(token.instances(), "instance") + ".",
                     "An instance with this token keeps its values, but gets no changes, and can't start again. Give it another token."));
         }
     }
 
-    private static String warning(Json token) {
-        if (token.has("invalid")) {
+    private static String warning(TokenList.Entry token) {
+        if (token.invalid()) {
             return "(invalid: of another peer secret) ";
         }
-        return token.has("ofEarlierSecret") ? "(of an earlier peer secret) " : "";
+        return token.ofEarlierSecret() ? "(of an earlier peer secret) " : "";
     }
 
     private Json send(Request request) {

@@ -2,9 +2,10 @@ package io.quarkiverse.raftconfig.cli;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.cli.client.Json;
+import io.quarkiverse.raftconfig.api.writes.WriteRequests;
 import io.quarkiverse.raftconfig.cli.client.Request;
 import io.quarkiverse.raftconfig.cli.report.WriteReport;
+import io.quarkiverse.raftconfig.cli.report.WriteResponse;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -40,18 +41,17 @@ final class UndoCommand implements Runnable {
     public void run() {
         WriteReport report = context.writeReport(context.store());
         boolean asks = !change.write.isDryRun && !isConfirmed;
-        Json preview = asks ? context.store().send(request(true)).json() : Json.MISSING;
-        if (asks) {
+        WriteResponse preview = asks ? WriteResponse.of(context.store().send(request(true)).json()) : null;
+        if (preview != null) {
             context.confirm(report.beforeQuestion(preview), "Make these changes in " + context.store().title() + "?");
         }
         StoreWrite write = new StoreWrite(context, context.store());
-        Json response = write.send(request(change.write.isDryRun));
-        write.finish(response, () -> asks ? report.after(preview, response) : report.of(response));
+        WriteResponse response = write.send(request(change.write.isDryRun));
+        write.finish(response, () -> preview == null ? report.of(response) : report.after(preview, response));
     }
 
     private Request request(boolean asDryRun) {
-        Json whole = Json.EMPTY.with("revision", revision);
-        Request request = context.request("POST", "undos").body(prefix == null ? whole : whole.with("prefix", prefix));
+        Request request = context.request("POST", "undos").body(new WriteRequests.Undo(null, prefix, revision));
         // The route lacks these parameters, because an undo may restore any name and value.
         return change.addTo(request, asDryRun, context.terminal()).without("unknown").without("broken");
     }

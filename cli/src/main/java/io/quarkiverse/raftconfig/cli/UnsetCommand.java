@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
+import io.quarkiverse.raftconfig.api.writes.WriteRequests;
 import io.quarkiverse.raftconfig.cli.client.CommandFailure;
-import io.quarkiverse.raftconfig.cli.client.Json;
 import io.quarkiverse.raftconfig.cli.client.Request;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -85,10 +85,6 @@ final class UnsetCommand implements Runnable {
     }
 
     private Request ofSeveral(List<String> names) {
-        Json removals = Json.EMPTY;
-        for (String removed : names) {
-            removals = removals.with(removed, null);
-        }
-        return PropertyWrite.ofSeveral(context, removals);
+        return PropertyWrite.ofSeveral(context, names.stream().map(it -> new WriteRequests.Change(it, null)).toList());
     }
 }

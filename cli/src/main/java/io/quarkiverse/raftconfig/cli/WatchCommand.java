@@ -5,12 +5,15 @@ import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.api.properties.RevisionView;
+import io.quarkiverse.raftconfig.api.properties.WatchEvents;
 import io.quarkiverse.raftconfig.cli.client.CommandFailure;
 import io.quarkiverse.raftconfig.cli.client.ExitCode;
 import io.quarkiverse.raftconfig.cli.client.Json;
 import io.quarkiverse.raftconfig.cli.client.ServerSentEvent;
 import io.quarkiverse.raftconfig.cli.client.StoreClient;
 import io.quarkiverse.raftconfig.cli.report.ChangeLines;
+import io.quarkiverse.raftconfig.cli.report.OwnNames;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -48,7 +51,7 @@ final class WatchCommand implements Runnable {
                 if (!hasStarted || failure.exitCode() != ExitCode.NOT_REACHABLE) {
                     throw failure;
                 } else if (isConnected) {
-                    context.terminal().note(failure.lines().get(0) + " The watch waits for it.");
+                    context.terminal().note(failure.lines().getFirst() + " The watch waits for it.");
                     isConnected = false;
                 }
             }
@@ -61,11 +64,11 @@ final class WatchCommand implements Runnable {
         Json line = Json.EMPTY.with("event", event.name()).with("data", data);
         switch (event.name()) {
             case "snapshot" -> {
-                clusterId = data.has("clusterId") ? data.text("clusterId") : null;
-                context.showOwn(line, shown -> ListCommand.table(shown.at("data").list("properties"), List.of()));
+                clusterId = data.as(WatchEvents.Snapshot.class).clusterId();
+                context.show(line, () -> ListCommand.table(own(data).as(WatchEvents.Snapshot.class).properties(), List.of()));
             }
-            case "change" -> context.showOwn(line,
-                    shown -> Stream.concat(Stream.of(""), ChangeLines.ofRevision("Revision", shown.at("data")).stream())
+            case "change" -> context.show(line,
+                    () -> Stream.concat(Stream.of(""), ChangeLines.ofRevision(own(data).as(RevisionView.class)).stream())
                             .toList());
             case "reset" -> {
                 from = null;
@@ -79,5 +82,9 @@ final class WatchCommand implements Runnable {
             from = event.id();
         }
         return !context.terminal().isClosed();
+    }
+
+    private Json own(Json data) {
+        return OwnNames.shorten(data, context.application);
     }
 }

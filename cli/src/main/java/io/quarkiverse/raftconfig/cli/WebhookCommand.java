@@ -2,9 +2,14 @@ package io.quarkiverse.raftconfig.cli;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Objects;
 
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.api.webhooks.DeliveryView;
+import io.quarkiverse.raftconfig.api.webhooks.WebhookRequest;
+import io.quarkiverse.raftconfig.api.webhooks.WebhookResults;
+import io.quarkiverse.raftconfig.api.webhooks.WebhookView;
 import io.quarkiverse.raftconfig.cli.client.CommandFailure;
 import io.quarkiverse.raftconfig.cli.client.ExitCode;
 import io.quarkiverse.raftconfig.cli.client.Json;
@@ -35,12 +40,12 @@ final class WebhookCommand {
             @Option(names = { "-m",
                     "--comment" }, paramLabel = "TEXT", description = "What it is for.") @Nullable String comment) {
         String target = url != null ? url : new String(InputValue.read(context), StandardCharsets.UTF_8);
-        Json added = send(context.request("POST", "webhooks")
-                .body(Json.EMPTY.with("url", target).with("format", format).with("comment", comment)));
-        context.show(added, () -> {
-            String line = "Added the webhook " + added.text("id") + " at " + added.text("origin") + ".";
-            return added.text("format").equals("slack") ? List.of(line)
-                    : List.of(line, "Its signing key, which the store can't show again: " + added.text("signingKey"));
+        Json response = send(context.request("POST", "webhooks").body(new WebhookRequest(target, format, comment)));
+        context.show(response, () -> {
+            WebhookView added = response.as(WebhookView.class);
+            String line = "Added the webhook " + added.id() + " at " + added.origin() + ".";
+            return added.format().equals("slack") ? List.of(line)
+                    : List.of(line, "Its signing key, which the store can't show again: " + added.signingKey());
         });
         context.requirePrinted();
         KnownApplications.warnIfUnknown(context);
@@ -52,38 +57,40 @@ final class WebhookCommand {
         Json webhooks = send(context.request("GET", "webhooks"));
         context.show(webhooks, () -> {
             Table table = new Table("ID", "APPLICATION", "ORIGIN", "FORMAT", "STATE", "LAST RESULT", "WAITING", "COMMENT");
-            webhooks.list("webhooks")
-                    .forEach(it -> table.add(it.text("id"), it.has("application") ? it.text("application") : "(all)",
-                            it.text("origin"), it.text("format"), it.text("state"), lastResult(it.at("lastResult")),
-                            it.text("waitingEvents"), ValueFormat.cell(it.text("comment"))));
+            webhooks.as(WebhookResults.Listed.class).webhooks()
+                    .forEach(it -> table.add(it.id(), Objects.requireNonNullElse(it.application(), "(all)"), it.origin(),
+                            it.format(), it.state(),
+                            lastResult(it.lastResult()), ValueFormat.orEmpty(it.waitingEvents()),
+                            ValueFormat.cell(it.comment())));
             return table.lines();
         });
     }
 
-    private static String lastResult(Json result) {
-        return result.isMissing() ? ""
-                : result.text(result.has("status") ? "status" : "error") + " at " + ValueFormat.time(result.text("at"));
+    private static String lastResult(@Nullable DeliveryView result) {
+        return result == null ? ""
+                : (result.status() == null ? result.error() : result.status().toString()) + " at "
+                        + ValueFormat.time(result.at());
     }
 
     @Command(header = { "raft-config webhook test 3fa9c1d2e07b55aa",
             "raft-config webhook test 3fa9c1d2e07b55aa --store production" }, description = "Send a test event. If the endpoint accepts it, the events that wait for it are sent at once.")
     void test(@Parameters(paramLabel = "ID", description = ID) String id) {
         Json tested = send(context.request("POST", "webhooks", checked(id), "test"));
-        Json result = tested.at("result");
-        if (!result.isTrue("ok")) {
+        DeliveryView result = tested.as(WebhookResults.Tested.class).result();
+        if (!result.ok()) {
             throw new CommandFailure(ExitCode.REJECTED, "The test event was not accepted: " + why(result));
         }
         context.show(tested,
-                () -> List.of("The endpoint has accepted the test event, with status " + result.text("status") + "."));
+                () -> List.of("The endpoint has accepted the test event, with status " + result.status() + "."));
     }
 
-    private static String why(Json result) {
-        return switch (result.text("error")) {
-            case "" -> switch (result.text("status")) {
+    private static String why(DeliveryView result) {
+        return switch (result.error()) {
+            case "" -> switch (ValueFormat.orEmpty(result.status())) {
                 case "407" -> "the proxy needs a login (status 407). Put the right user and password into the store's "
                         + "https_proxy or http_proxy.";
                 case "410" -> "the endpoint has returned status 410. The webhook is off until a test succeeds.";
-                default -> "the endpoint has returned status " + result.text("status") + ".";
+                default -> "the endpoint has returned status " + result.status() + ".";
             };
             case "timeout" -> "the endpoint has not answered in time.";
             case "unreachable" -> "the store can't connect to the endpoint. Check its host and port, and the store's proxy.";
@@ -96,7 +103,7 @@ final class WebhookCommand {
             case "host-not-allowed" -> "its host is not in quarkus.raft-config.webhooks.hosts of the leader.";
             case "key-missing" -> "the leader lacks the quarkus.raft-config.secrets.key with which its URL is encrypted.";
             case "internal-error" -> "the store has a bug. Report it, with the message RAFTCFG05403 from the leader's log.";
-            default -> result.text("error") + ".";
+            default -> result.error() + ".";
         };
     }
 
@@ -114,7 +121,8 @@ final class WebhookCommand {
             throw CommandFailure.usage("This resumes the webhooks of all applications, so leave out --app.");
         }
         Json resumed = send(new Request("POST", "webhooks", "resume"));
-        context.show(resumed, () -> List.of("Resumed " + ValueFormat.count(resumed.list("resumed").size(), "webhook") + "."));
+        context.show(resumed, () -> List.of(
+                "Resumed " + ValueFormat.count(resumed.as(WebhookResults.Resumed.class).resumed().size(), "webhook") + "."));
     }
 
     /** The URL of a webhook must not get into that of a request, which proxies log. */

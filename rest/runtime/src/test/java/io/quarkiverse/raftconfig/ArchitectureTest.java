@@ -61,7 +61,8 @@ class ArchitectureTest {
     private static final List<String> GROUPS = List.of("raft", "properties", "cluster", "fleet", "writes", "runtime");
 
     /** Beside the groups. Users name classes of {@code health} and {@code tool}, so these can't move into one. */
-    private static final List<String> OTHERS = List.of("", "compat", "messages", "rejection", "health", "tool", "rest");
+    private static final List<String> OTHERS = List.of("", "compat", "messages", "rejection", "health", "tool", "rest",
+            "api");
 
     private static final String MICROPROFILE_CONFIG = "org.eclipse.microprofile.config..";
     private static final String SMALLRYE_CONFIG = "io.smallrye.config..";
@@ -214,7 +215,12 @@ class ArchitectureTest {
                 ours("properties.state"), MUTINY,
                 "jakarta.ws.rs..",
                 "io.vertx.core..",
-                "io.vertx.ext.web..", "com.fasterxml.jackson..");
+                "io.vertx.ext.web..", "com.fasterxml.jackson..", ours("api.."));
+        // The command uses these too, so they know nothing else of this project.
+        for (String part : List.of("", ".json", ".problems", ".properties", ".writes", ".applications", ".cluster",
+                ".webhooks")) {
+            arrows.put(".api" + part, List.of(ours("api.."), "com.fasterxml.jackson.core"));
+        }
         arrows.put(".rest.http",
                 with(and(http, "cluster.node", "cluster.ports", "properties.secrets", "runtime.source", "rest.compat",
                         "compat"),
@@ -533,6 +539,8 @@ class ArchitectureTest {
                         "CallsInProgress",
                         // Their build steps register these resources.
                         "Schema", "ConsoleHandler", "NonReloadableBeans",
+                        // The jar of the records lists them, and its NativeImageTest checks that.
+                        "JsonRecords",
                         // LiveBeansProcessor registers these fields.
                         "ObjectSnapshot",
                         // LiveJobsProcessor registers these members.

@@ -1,24 +1,24 @@
 package io.quarkiverse.raftconfig.cli.client;
 
-import java.util.stream.Stream;
+import io.quarkiverse.raftconfig.api.CallerView;
 
 /**
  * The user's name and rights, as the store reports them.
  *
- * @param view the response of {@code GET /caller}; {@link Json#MISSING} if it is not known
+ * @param view the response of {@code GET /caller}; empty if it is not known
  */
-public record Caller(Json view) {
+public record Caller(CallerView view) {
     static Request request() {
         return Request.get("caller").withoutTimeout().needingNoRights();
     }
 
     public String name() {
-        return view.text("name");
+        return view.name();
     }
 
     /** Whether the user is logged in, but may read nothing. False if the store has not answered. */
     public boolean lacksAllRights() {
-        return view.isTrue("authenticated") && Stream.of("read", "readable").allMatch(it -> view.list(it).isEmpty());
+        return Boolean.TRUE.equals(view.authenticated()) && view.read().isEmpty() && view.readable().isEmpty();
     }
 
     /** What to tell a user who {@link #lacksAllRights}. */

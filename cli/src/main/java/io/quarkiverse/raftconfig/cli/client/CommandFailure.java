@@ -10,6 +10,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
+import io.quarkiverse.raftconfig.api.problems.ProblemView;
+
 /** Ends a command, with a message for the user and an exit code. */
 public final class CommandFailure extends RuntimeException {
     private static final char REPLACEMENT = 0xFFFD;
@@ -66,9 +68,8 @@ public final class CommandFailure extends RuntimeException {
     /** For input that is too large to be sent. Scripts get the same exit code and type of problem as from a store. */
     public static CommandFailure tooLarge(String file, BoundedInput.TooLarge cause) {
         return new CommandFailure(ExitCode.REJECTED, List.of(),
-                Json.EMPTY.with("type", Response.PROBLEM + "too-large").with("title", "A limit is exceeded")
-                        .with("status", HttpURLConnection.HTTP_ENTITY_TOO_LARGE)
-                        .with("detail", "Can't send " + file + ": " + cause.getMessage()));
+                Json.of(ProblemView.of("too-large", "A limit is exceeded", HttpURLConnection.HTTP_ENTITY_TOO_LARGE,
+                        "Can't send " + file + ": " + cause.getMessage())));
     }
 
     public ExitCode exitCode() {
@@ -91,6 +92,6 @@ public final class CommandFailure extends RuntimeException {
 
     /** @param type of a problem, such as {@code not-found} */
     public boolean is(String type) {
-        return problem.text("type").equals(Response.PROBLEM + type);
+        return problem.as(ProblemView.class).is(type);
     }
 }

@@ -14,6 +14,8 @@ import javax.net.ssl.SSLSocketFactory;
 
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.api.HttpProxy;
+
 /**
  * Opens connections to a store or an identity provider.
  *

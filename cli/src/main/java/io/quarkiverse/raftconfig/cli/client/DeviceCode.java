@@ -12,6 +12,8 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
+import io.quarkiverse.raftconfig.api.problems.ProblemView;
+
 /**
  * A code of the device flow (RFC 8628), from its request until a person has confirmed it. It always has PKCE (RFC 7636): some
  * providers require that, and the others must ignore it (RFC 8628, section 3.1).
@@ -34,15 +36,15 @@ final class DeviceCode {
      * @param offer the store's login settings
      * @param endpoints from the discovery of the provider
      */
-    DeviceCode(IdentityProvider provider, Json offer, Json endpoints) throws HttpTransport.NotDelivered {
+    DeviceCode(IdentityProvider provider, ProblemView.Login offer, Json endpoints) throws HttpTransport.NotDelivered {
         this.provider = provider;
         this.tokenEndpoint = endpoints.text("token_endpoint");
-        this.clientId = offer.text("clientId");
+        this.clientId = offer.clientId();
         Map<String, String> form = new HashMap<>(Map.of("client_id", clientId, "scope",
-                String.join(" ", offer.texts("scopes")), "code_challenge",
+                String.join(" ", offer.scopes()), "code_challenge",
                 challenge(verifier), "code_challenge_method", "S256"));
-        if (offer.has("audience")) {
-            form.put("audience", offer.text("audience"));
+        if (offer.audience() != null) {
+            form.put("audience", offer.audience());
         }
         this.code = provider.post(endpoints.text("device_authorization_endpoint"), form);
         if (!code.has("device_code")) {

@@ -3,6 +3,7 @@ package io.quarkiverse.raftconfig.cli.client;
 import java.util.List;
 import java.util.stream.Stream;
 
+import io.quarkiverse.raftconfig.api.problems.ProblemView;
 import io.quarkiverse.raftconfig.cli.terminal.Terminal;
 
 /** Logs a person in by the device flow of RFC 8628: the command shows a code, and the person confirms it in a browser. */
@@ -11,17 +12,17 @@ public record DeviceLogin(StoreClient store, Terminal terminal) {
     /** Returns the person as the store knows them. */
     public Caller logIn() {
         store.settings().requireMayGetCredentials();
-        Json offer = store.loginOffer();
-        if (offer.isMissing()) {
+        ProblemView.Login offer = store.loginOffer();
+        if (offer == null) {
             throw new CommandFailure(ExitCode.REJECTED, "The store " + store.name() + " offers no login with a browser.",
                     "Its administrator can set quarkus.raft-config.login.client-id. If it has passwords, each command asks for one.");
         }
         try {
             IdentityProvider provider = provider();
-            Json endpoints = provider.discover(offer.text("issuer"));
+            Json endpoints = provider.discover(offer.issuer());
             if (!endpoints.has("device_authorization_endpoint")) {
                 throw new CommandFailure(ExitCode.REJECTED,
-                        "The identity provider " + offer.text("issuer") + " does not offer the device flow.",
+                        "The identity provider " + offer.issuer() + " does not offer the device flow.",
                         "Check quarkus.raft-config.login.issuer of the store.");
             }
             DeviceCode code = new DeviceCode(provider, offer, endpoints);
@@ -30,7 +31,7 @@ public record DeviceLogin(StoreClient store, Terminal terminal) {
             Json tokens = code.awaitTokens(
                     cause -> terminal.note("Still waiting for your confirmation. A request failed, because " + cause + "."));
             Caller caller = store.callerWith(tokens.text("access_token"));
-            SavedLogin.create(store.settings(), caller.name(), offer.text("clientId"), endpoints, tokens, store.timeout());
+            SavedLogin.create(store.settings(), caller.name(), offer.clientId(), endpoints, tokens, store.timeout());
             if (!tokens.has("refresh_token")) {
                 terminal.note(List.of("The identity provider has issued no refresh token, so this login can't be renewed.",
                         "The administrator of the store can add offline_access to quarkus.raft-config.login.scopes."));

@@ -15,6 +15,8 @@ import javax.net.ssl.SSLHandshakeException;
 
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.api.CallerView;
+
 /**
  * Sends one request to one address, once. It uses {@link HttpURLConnection}, because {@code HttpClient} starts slowly, and has
  * no timeout for a stream that falls silent.
@@ -114,7 +116,7 @@ record HttpTransport(Connections connections) {
         Response response = Response.of(connection,
                 stream == null ? new byte[0] : read(stream, connection.getContentLength()));
         // A store leaves out the header for a user without rights. Then only the body shows that it is a store.
-        if (lacksNodeHeader && !response.json().has("authenticated")) {
+        if (lacksNodeHeader && response.as(CallerView.class).authenticated() == null) {
             throw new NotDelivered(NOT_A_STORE);
         } else if (request.hasEncodedName() && isOfOtherPath(response)) {
             throw new NotDelivered("a proxy has changed or rejected the name of the property in the URL"

@@ -3,8 +3,7 @@ package io.quarkiverse.raftconfig.cli.client;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
-import java.math.BigDecimal;
-import java.util.ArrayList;
+import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,9 +22,12 @@ import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 
+import io.quarkiverse.raftconfig.api.json.JsonRecords;
+
 /**
- * An immutable JSON value. A missing field reads as empty, and unknown fields are kept. It does not use an
- * {@code ObjectMapper}, whose classes would take longer to load than a command takes to run.
+ * An immutable JSON value, with all its fields. A response of a store is read {@link #as} its record, and is kept in this form
+ * only for {@code --json}. Lookups by name are for other JSON, such as that of an identity provider. A missing field reads as
+ * empty.
  */
 public final class Json {
     /** A missing field, or {@code null}. */
@@ -38,8 +40,22 @@ public final class Json {
 
     private final @Nullable Object value;
 
-    private Json(@Nullable Object value) {
+    Json(@Nullable Object value) {
         this.value = value;
+    }
+
+    public static Json of(Record record) {
+        return parseOrMissing(new Json(record).toString().getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** All its fields are empty if this is {@link #MISSING}. */
+    public <T extends Record> T as(Class<T> type) {
+        return JsonRecords.read(value, type);
+    }
+
+    @Nullable
+    Object tree() {
+        return value;
     }
 
     static Json parse(byte[] bytes) throws IOException {
@@ -47,7 +63,7 @@ public final class Json {
             if (parser.nextToken() != JsonToken.START_OBJECT) {
                 throw new JsonParseException(parser, "not a JSON object");
             }
-            return new Json(read(parser));
+            return new Json(JsonRecords.parse(parser));
         } catch (StreamConstraintsException | NumberFormatException e) {
             throw new IOException("the JSON has more than " + DEPTH_MAX + " levels, or a name or value that is too large", e);
         }
@@ -60,30 +76,6 @@ public final class Json {
         } catch (IOException e) {
             return MISSING;
         }
-    }
-
-    private static @Nullable Object read(JsonParser parser) throws IOException {
-        JsonToken token = parser.currentToken();
-        if (token == JsonToken.START_OBJECT) {
-            Map<String, @Nullable Object> fields = new LinkedHashMap<>();
-            while (parser.nextToken() != JsonToken.END_OBJECT) {
-                String name = parser.currentName();
-                parser.nextToken();
-                fields.put(name, read(parser));
-            }
-            return fields;
-        } else if (token == JsonToken.START_ARRAY) {
-            List<@Nullable Object> elements = new ArrayList<>();
-            while (parser.nextToken() != JsonToken.END_ARRAY) {
-                elements.add(read(parser));
-            }
-            return elements;
-        } else if (token.isNumeric()) {
-            return new BigDecimal(parser.getText());
-        } else if (token.isBoolean()) {
-            return parser.getBooleanValue();
-        }
-        return token == JsonToken.VALUE_NULL ? null : parser.getText();
     }
 
     /**
@@ -105,6 +97,16 @@ public final class Json {
             return list.stream().map(Json::unwrapped).toList();
         }
         return content instanceof Json json ? json.value : content;
+    }
+
+    /** This object with the fields of {@code part}. */
+    public Json withAll(Record part) {
+        Json fields = of(part);
+        Json result = this;
+        for (String name : fields.fieldNames()) {
+            result = result.with(name, fields.at(name));
+        }
+        return result;
     }
 
     /** This object with only some of its fields. */
@@ -145,10 +147,6 @@ public final class Json {
         return !at(field).isMissing();
     }
 
-    public boolean isTrue(String field) {
-        return text(field).equals("true");
-    }
-
     /** A whole number; {@code otherwise} if the field is missing or has something else. */
     public long number(String field, long otherwise) {
         return text(field).matches("\\d{1,18}") ? Long.parseLong(text(field)) : otherwise;
@@ -179,30 +177,10 @@ public final class Json {
     public String toString() {
         StringWriter text = new StringWriter();
         try (JsonGenerator out = FACTORY.createGenerator(text)) {
-            write(value, out);
+            JsonRecords.write(value, out);
         } catch (IOException e) {
             throw new UncheckedIOException("writing JSON to memory", e);
         }
         return text.toString();
-    }
-
-    private static void write(@Nullable Object content, JsonGenerator out) throws IOException {
-        if (content instanceof Map<?, ?> fields) {
-            out.writeStartObject();
-            for (Map.Entry<?, ?> field : fields.entrySet()) {
-                out.writeFieldName(field.getKey().toString());
-                write(field.getValue(), out);
-            }
-            out.writeEndObject();
-        } else if (content instanceof List<?> elements) {
-            out.writeStartArray();
-            for (Object element : elements) {
-                write(element, out);
-            }
-            out.writeEndArray();
-        } else {
-            // Without a codec, this writes strings, numbers, booleans and null.
-            out.writeObject(content);
-        }
     }
 }

@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.api.problems.ProblemView;
 import io.quarkiverse.raftconfig.cli.terminal.Terminal;
 
 /**
@@ -114,8 +115,9 @@ final class Login {
             waysOut = List.of(logIn);
         }
         return new CommandFailure(ExitCode.REJECTED, Stream.concat(waysOut.stream(), otherCauses.stream()).toList(),
-                Json.EMPTY.with("type", Response.PROBLEM + "unauthorized").with("title", "Authentication is required")
-                        .with("status", HttpURLConnection.HTTP_UNAUTHORIZED).with("detail", message).with("user", user));
+                Json.of(ProblemView.of("unauthorized", "Authentication is required", HttpURLConnection.HTTP_UNAUTHORIZED,
+                        message))
+                        .with("user", user));
     }
 
     private void usePassword(String name, String password) {

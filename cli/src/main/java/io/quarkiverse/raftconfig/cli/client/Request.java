@@ -98,8 +98,8 @@ public final class Request {
         return this;
     }
 
-    public Request ifMatch(String revision) {
-        return header("If-Match", '"' + revision + '"');
+    public Request ifMatch(long revision) {
+        return header("If-Match", "\"" + revision + "\"");
     }
 
     /** Adds a new idempotency key. With it, the store makes the write once, however often it is sent. */
@@ -120,6 +120,10 @@ public final class Request {
     public Request body(String type, Body content) {
         body = content;
         return header("Content-Type", type);
+    }
+
+    public Request body(Record content) {
+        return body(Json.of(content));
     }
 
     public Request body(Json json) {

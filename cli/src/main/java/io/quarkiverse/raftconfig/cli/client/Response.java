@@ -6,14 +6,18 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.stream.Collectors;
 
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.api.problems.ProblemView;
+
 /** A complete response. */
 public final class Response {
-    static final String PROBLEM = "urn:raft-config:problem:";
-
     private final int status;
     private final String revision;
     private final byte[] body;
     private final Json json;
+    /** Null unless it is an error of the HTTP API. */
+    private final @Nullable ProblemView problem;
     private final Duration retryAfter;
 
     /** @param revision in the ETag; empty if there is none */
@@ -22,6 +26,8 @@ public final class Response {
         this.revision = revision;
         this.body = body;
         this.json = json;
+        ProblemView error = isSuccess() ? null : json.as(ProblemView.class);
+        this.problem = error != null && error.type().startsWith(ProblemView.TYPE_PREFIX) ? error : null;
         this.retryAfter = retryAfter;
     }
 
@@ -47,12 +53,24 @@ public final class Response {
      * What is wrong, in one line. Unlike {@code detail}, it has no hints for users of the HTTP API. The problems that
      * the command itself reports have only {@code detail}.
      */
-    public static String messageOf(Json problem) {
-        if (problem.has("violations")) {
-            return problem.list("violations").stream().map(it -> it.text("field") + " " + it.text("message"))
-                    .collect(Collectors.joining("; "));
+    public static String messageOf(ProblemView problem) {
+        if (!problem.violations().isEmpty()) {
+            return problem.violations().stream().map(it -> it.field() + " " + it.message()).collect(Collectors.joining("; "));
         }
-        return problem.text(problem.has("message") ? "message" : "detail");
+        return Objects.requireNonNullElse(problem.message(), problem.detail());
+    }
+
+    /** Why it is not a success, in one line. */
+    String reason() {
+        return problem == null ? "HTTP status " + status : messageOf(problem);
+    }
+
+    public <T extends Record> T as(Class<T> type) {
+        return json.as(type);
+    }
+
+    public <T extends Record> Received<T> received(Class<T> type) {
+        return new Received<>(json, type);
     }
 
     public String revision() {
@@ -88,15 +106,19 @@ public final class Response {
 
     /** Whether it is an error of the HTTP API, and not of a proxy or another server. */
     boolean isProblem() {
-        return json.text("type").startsWith(PROBLEM);
+        return problem != null;
     }
 
     /** Whether the HTTP API has no route for the request. */
     boolean lacksPath() {
-        return isProblem() && json.text("code").equals("no-such-path");
+        return hasCode("no-such-path");
     }
 
-    boolean is(String problem) {
-        return json.text("type").equals(PROBLEM + problem);
+    boolean hasCode(String code) {
+        return problem != null && problem.code().equals(code);
+    }
+
+    boolean is(String type) {
+        return problem != null && problem.is(type);
     }
 }

@@ -6,8 +6,14 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.locks.LockSupport;
 
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.api.CallerView;
+import io.quarkiverse.raftconfig.api.cluster.StatusView;
+import io.quarkiverse.raftconfig.api.problems.ProblemView;
 import io.quarkiverse.raftconfig.cli.terminal.Terminal;
 
 /**
@@ -40,7 +46,7 @@ public final class StoreClient {
     private final Terminal terminal;
     private int current;
     private boolean hasWritten;
-    private Json status = Json.MISSING;
+    private @Nullable Received<StatusView> status;
 
     /** @param timeout how long one address may work on a request, and how long a request is repeated */
     public StoreClient(StoreSettings settings, Duration timeout, Terminal terminal) {
@@ -60,16 +66,22 @@ public final class StoreClient {
 
     /** The name that the store has given itself, for a question. The user's name for it may be wrong. */
     public String title() {
-        String own = status().text("storeName");
+        String own = Objects.requireNonNullElse(status().value().storeName(), "");
         return own.isEmpty() || own.equals(name) ? name : own + " (" + name + ")";
     }
 
     /** Of the node that has answered first. */
-    public Json status() {
-        if (status.isMissing()) {
-            status = send(Request.get("status").withoutTimeout()).json();
+    public Received<StatusView> status() {
+        if (status == null) {
+            status = send(Request.get("status").withoutTimeout()).received(StatusView.class);
         }
         return status;
+    }
+
+    /** As the other method. Null unless it succeeds. */
+    public <T extends Record> @Nullable T tryToRead(Request request, Class<T> type) {
+        Json json = tryToRead(request);
+        return json.isMissing() ? null : json.as(type);
     }
 
     /** For what only adds to a report, so it is not repeated. Returns {@link Json#MISSING} unless it succeeds. */
@@ -103,7 +115,7 @@ public final class StoreClient {
                 } else if (!isTemporary(response)) {
                     throw rejected(request, response);
                 }
-                reason = response.isProblem() ? Response.messageOf(response.json()) : "HTTP status " + response.status();
+                reason = response.reason();
             } catch (IOException e) {
                 reason = String.valueOf(e.getMessage());
             }
@@ -113,26 +125,27 @@ public final class StoreClient {
     }
 
     public Caller caller() {
-        return new Caller(send(Caller.request()).json());
+        return new Caller(send(Caller.request()).as(CallerView.class));
     }
 
-    /** Where and how {@code raft-config login} gets a token; missing if the store offers no such login. */
-    Json loginOffer() {
+    /** Where and how {@code raft-config login} gets a token; null if the store offers no such login. */
+    ProblemView.@Nullable Login loginOffer() {
         try {
             send(Caller.request().withoutLogin());
-            return Json.MISSING;
+            return null;
         } catch (CommandFailure failure) {
             if (failure.exitCode() == ExitCode.NOT_REACHABLE) {
                 throw failure;
             }
-            return failure.problem().at("login");
+            return failure.problem().as(ProblemView.class).login();
         }
     }
 
     /** The person whose token this is. */
     Caller callerWith(String accessToken) {
         try {
-            return new Caller(send(Caller.request().withoutLogin().header("Authorization", Login.bearer(accessToken))).json());
+            return new Caller(send(Caller.request().withoutLogin().header("Authorization", Login.bearer(accessToken)))
+                    .as(CallerView.class));
         } catch (CommandFailure failure) {
             throw failure.is("unauthorized")
                     ? failure.withHint("The store rejects the tokens of this client, probably because they lack its audience. "
@@ -183,8 +196,7 @@ public final class StoreClient {
                     throw isInDoubt && response.status() != 412 ? unknown(request, lines(reasons, crashes), response.json())
                             : rejected(request, response);
                 }
-                reasons.put(transport.connections().describe(address),
-                        response.isProblem() ? Response.messageOf(response.json()) : "HTTP status " + response.status());
+                reasons.put(transport.connections().describe(address), response.reason());
                 isLost = response.status() >= 500 && !(response.status() == 503 && response.isProblem());
                 isCrash = response.isCrash();
                 // A proxy may have closed only this side of the connection of the first trial.
@@ -270,7 +282,7 @@ public final class StoreClient {
             return transport.send(address, request, null);
         }
         Response response = transport.send(address, request, login.authorization());
-        if (response.status() == 401 && login.renew(() -> !loginOffer().isMissing())) {
+        if (response.status() == 401 && login.renew(() -> loginOffer() != null)) {
             response = transport.send(address, request, login.authorization());
         }
         for (int i = 0; i < UNCHECKED_REPEATS && response.is("unchecked"); i++) {
@@ -285,7 +297,7 @@ public final class StoreClient {
     }
 
     private static boolean isBusyWithTrial(Response response) {
-        return response.isProblem() && response.json().text("code").equals("trial-busy");
+        return response.hasCode("trial-busy");
     }
 
     private CommandFailure rejected(Request request, Response response) {
@@ -296,7 +308,7 @@ public final class StoreClient {
                     + "quarkus.rest.path=/api or quarkus.http.root-path=/api, the URL ends with /api/raft-config.");
         }
         if (response.status() == 401 && request.usesLogin()) {
-            return login.rejected(() -> !loginOffer().isMissing(), lines);
+            return login.rejected(() -> loginOffer() != null, lines);
         } else if (response.lacksPath()) {
             return new CommandFailure(ExitCode.REJECTED, "The store " + name + " lacks this operation. If it is older than "
                     + "this command, update it, or use the command in its image. Otherwise check its URL.");
@@ -309,8 +321,10 @@ public final class StoreClient {
         if (response.status() == 413 && body.origin() != null) {
             lines.add("The size of " + body.origin() + " is " + body.length() + " bytes. Nothing was changed.");
         }
-        if (response.is("forbidden") && response.json().has("right") && response.json().list("prefixes").isEmpty()) {
-            Caller caller = new Caller(tryToRead(Caller.request()));
+        ProblemView problem = response.as(ProblemView.class);
+        if (response.is("forbidden") && problem.right() != null
+                && (problem.prefixes() == null || problem.prefixes().isEmpty())) {
+            Caller caller = new Caller(tryToRead(Caller.request()).as(CallerView.class));
             if (caller.lacksAllRights()) {
                 lines.add(caller.noRightsMessage());
             }
@@ -351,7 +365,7 @@ public final class StoreClient {
         List<String> lines = new ArrayList<>(reasons);
         lines.add(0, "The outcome is unknown: the change may have been made. To check, run: " + request.howToCheck());
         if (!laterProblem.isMissing()) {
-            lines.add("The store rejected the retry: " + Response.messageOf(laterProblem));
+            lines.add("The store rejected the retry: " + Response.messageOf(laterProblem.as(ProblemView.class)));
         }
         return new CommandFailure(ExitCode.OUTCOME_UNKNOWN, lines, Json.MISSING);
     }

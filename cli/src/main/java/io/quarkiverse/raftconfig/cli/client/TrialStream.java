@@ -7,6 +7,9 @@ import java.net.HttpURLConnection;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
 
+import io.quarkiverse.raftconfig.api.writes.TrialResult;
+import io.quarkiverse.raftconfig.api.writes.TrialView;
+
 /** Reads the events of a write with a trial. The last one is its response. */
 final class TrialStream {
     /** A store ends a trial whose connection is closed. It sends an event each second, and so notices that within this time. */
@@ -41,11 +44,12 @@ final class TrialStream {
             for (ServerSentEvent event = ServerSentEvent.read(stream); event != null; event = ServerSentEvent.read(stream)) {
                 if (event.name().equals("result")) {
                     var _ = request.listener().test(event);
-                    return result(event.data());
+                    return result(event.data().as(TrialResult.class));
                 }
-                seconds = Math.max(seconds, event.data().number("secondsLeft", 0));
+                TrialView step = event.data().as(TrialView.class);
+                seconds = Math.max(seconds, step.secondsLeft());
                 // In the first step, a value that no application declares is written at once.
-                hasBegun |= event.data().has("comparison");
+                hasBegun |= step.comparison() != null;
                 if (!request.listener().test(event)) {
                     break;
                 }
@@ -62,8 +66,9 @@ final class TrialStream {
         }
     }
 
-    private static Response result(Json event) throws Interrupted {
-        Response response = Response.of((int) event.number("status", HttpURLConnection.HTTP_INTERNAL_ERROR), event.at("body"));
+    private static Response result(TrialResult event) throws Interrupted {
+        Response response = Response.of(event.status() == 0 ? HttpURLConnection.HTTP_INTERNAL_ERROR : event.status(),
+                new Json(event.body()));
         if (response.is("no-leader")) {
             // The message of the store asks to send the write again, which the command does by itself.
             throw new Interrupted("its member stops, or knows no leader. Nothing was written", false);

@@ -9,7 +9,13 @@ import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.cli.client.Json;
+import io.quarkiverse.raftconfig.api.applications.ApplicationsView;
+import io.quarkiverse.raftconfig.api.applications.BuildView;
+import io.quarkiverse.raftconfig.api.properties.EffectView;
+import io.quarkiverse.raftconfig.api.properties.UsageView;
+import io.quarkiverse.raftconfig.api.writes.DriftView;
+import io.quarkiverse.raftconfig.api.writes.ImportNotes;
+import io.quarkiverse.raftconfig.api.writes.OutcomeView;
 
 /** Finds out from the response to a write whether the running instances use the change. */
 public final class ChangeUse {
@@ -17,49 +23,52 @@ public final class ChangeUse {
     }
 
     /** The instances that are late, have rejected a value, or of which nothing is known. */
-    static List<String> lateInstances(Json response) {
-        List<String> late = new ArrayList<>(response.texts("notYetOn").stream().map(it -> "The member " + it).toList());
-        Json followers = response.at("followers");
-        String ofAll = " of " + followers.text("count") + " followers";
-        if (followers.number("behind", 0) > 0) {
-            late.add(followers.text("behind") + ofAll);
+    static List<String> lateInstances(WriteResponse response) {
+        OutcomeView.Adoption adoption = response.outcome().adoption();
+        List<String> late = new ArrayList<>();
+        Stream.ofNullable(adoption.notYetOn()).flatMap(List::stream).forEach(it -> late.add("The member " + it));
+        OutcomeView.Followers followers = adoption.followers();
+        if (followers != null && followers.behind() > 0) {
+            late.add(followers.behind() + " of " + followers.count() + " followers");
         }
-        if (followers.number("lost", 0) > 0) {
-            late.add("Unknown for " + followers.text("lost") + ofAll + ", which have lost their connection to the store");
+        if (followers != null && followers.lost() > 0) {
+            late.add("Unknown for " + followers.lost() + " of " + followers.count()
+                    + " followers, which have lost their connection to the store");
         }
         late.addAll(failures(response));
         return late;
     }
 
     /** The beans and other places that have failed with the new values. */
-    public static List<String> failures(Json response) {
-        return response.list("rejectedBy").stream()
-                .map(it -> "On " + it.text("node") + ", " + it.text("place") + " fails: " + it.text("reason")).toList();
+    public static List<String> failures(WriteResponse response) {
+        return response.rejectedBy().stream()
+                .map(it -> "On " + it.node() + ", " + it.place() + " fails: " + it.reason()).toList();
     }
 
     /**
      * Why an instance may not use the values that are stored already.
      *
-     * @param applications the response of {@code GET /applications}
+     * @param applications null if the store has not answered
      * @param application null for all
      * @param restarted the applications that the command has just restarted
      */
-    public static List<String> doubtsAboutStored(Json applications, @Nullable String application, Set<String> restarted) {
-        if (applications.isMissing()) {
+    public static List<String> doubtsAboutStored(@Nullable ApplicationsView applications, @Nullable String application,
+            Set<String> restarted) {
+        if (applications == null) {
             return List.of("The store has not reported which instances use the stored values");
         }
         List<String> doubts = new ArrayList<>();
-        for (Json running : applications.list("applications")) {
-            String name = running.text("name");
+        for (ApplicationsView.Application running : applications.applications()) {
+            String name = running.name();
             if (application == null || application.equals(name)) {
-                for (Json build : running.list("builds")) {
-                    build.at("restartPending").texts("names").stream().filter(it -> !restarted.contains(name))
+                for (BuildView build : running.builds()) {
+                    build.restartPending().names().stream().filter(it -> !restarted.contains(name))
                             .forEach(it -> doubts.add(it + " in " + name + " needs a restart"));
-                    build.list("overridden").forEach(it -> doubts
-                            .add(it.text("name") + " in " + name + " is overridden on " + listed(it.texts("nodes"))));
+                    build.overridden().forEach(it -> doubts
+                            .add(it.name() + " in " + name + " is overridden on " + listed(it.nodes())));
                     new StartupValues(build).describe().forEach(it -> doubts.add("In " + name + ", " + it));
-                    build.list("failed")
-                            .forEach(it -> doubts.add("In " + name + ", " + it.text("place") + " fails: " + it.text("reason")));
+                    build.failed()
+                            .forEach(it -> doubts.add("In " + name + ", " + it.place() + " fails: " + it.reason()));
                 }
             }
         }
@@ -72,53 +81,51 @@ public final class ChangeUse {
      * @param restarted the applications that the command has just restarted. An empty name stands for that of the members
      * @param aboutStored for a write without changes, such as the second run of a pipeline. Its response reports no use
      */
-    public static List<String> doubts(Json response, Set<String> restarted, Supplier<List<String>> aboutStored) {
-        if (response.has("proposal")) {
+    public static List<String> doubts(WriteResponse response, Set<String> restarted, Supplier<List<String>> aboutStored) {
+        if (response.proposal() != null) {
             return List.of("The change waits for its approval");
         }
         List<String> doubts = lateInstances(response);
-        if (Stream.of("appliedOn", "notYetOn", "followers").noneMatch(response::has)) {
+        OutcomeView.Adoption adoption = response.outcome().adoption();
+        if (adoption.appliedOn() == null && adoption.notYetOn() == null && adoption.followers() == null) {
             doubts.add("The store has not reported which instances use it");
         }
-        response.texts("unchecked").forEach(it -> doubts.add("The application " + it + " has not answered"));
-        List<Json> changes = response.has("name") ? List.of(response) : response.list("changes");
-        response.texts("keptSecrets").forEach(it -> doubts.add("The secret " + it + " keeps its stored value"));
-        response.texts("missingSecrets").forEach(it -> doubts.add(it + " is a secret that the store lacks"));
-        Set<String> changed = changes.stream().map(it -> it.text("name")).collect(Collectors.toSet());
-        Stream.of("skipped", "drift").flatMap(field -> response.list(field).stream()).map(it -> it.text("name"))
-                .filter(name -> !changed.contains(name))
-                .forEach(name -> doubts.add(name + " was left out"));
-        if (response.has("othersUnknown")) {
+        response.outcome().checks().unchecked().forEach(it -> doubts.add("The application " + it + " has not answered"));
+        List<Change> changes = response.changes();
+        response.notes().keptSecrets().forEach(it -> doubts.add("The secret " + it + " keeps its stored value"));
+        response.notes().missingSecrets().forEach(it -> doubts.add(it + " is a secret that the store lacks"));
+        Set<String> changed = changes.stream().map(Change::name).collect(Collectors.toSet());
+        Stream.concat(response.skipped().stream().map(ImportNotes.Skipped::name),
+                response.drift().stream().map(DriftView::name))
+                .filter(name -> !changed.contains(name)).forEach(name -> doubts.add(name + " was left out"));
+        if (response.othersUnknown()) {
             doubts.add("It is not known whether the revision has also changed other applications");
         }
         if (changes.isEmpty()) {
             doubts.addAll(aboutStored.get());
         }
-        for (Json change : changes) {
-            if ((change.text("effect").equals("unused") || change.has("inactiveProfile")) && !change.has("removed")
-                    && !change.text("type").equals("REMOVE")) {
-                doubts.add("No running application uses " + change.text("name"));
+        for (Change change : changes) {
+            if ((change.usage().effect().equals("unused") || change.usage().inactiveProfile()) && !change.isRemoval()
+                    && !change.type().equals("REMOVE")) {
+                doubts.add("No running application uses " + change.name());
             }
             List<String> overriding = overridingInstances(change);
             if (!overriding.isEmpty()) {
-                doubts.add(change.text("name") + " is overridden on " + listed(overriding));
+                doubts.add(change.name() + " is overridden on " + listed(overriding));
             }
-            // Without other applications, the change itself has the usage by the application of the store.
-            List<Json> usages = change.has("usedBy") ? change.list("usedBy") : List.of(change);
-            usages.stream().filter(it -> !it.has("inactiveProfile")).flatMap(it -> doubtsAbout(change, it, restarted))
-                    .distinct()
-                    .forEach(doubts::add);
+            change.users().stream().filter(it -> !it.usage().inactiveProfile())
+                    .flatMap(it -> doubtsAbout(change, it, restarted))
+                    .distinct().forEach(doubts::add);
         }
-        if (Stream.concat(response.list("plans").stream(), changes.stream().map(it -> it.at("planned")))
-                .anyMatch(ChangeUse::beginsLater)) {
+        if (response.plansChange()) {
             doubts.add("The change is only planned");
         }
         return doubts;
     }
 
     /** Some of the instances that get another value from their environment. */
-    static List<String> overridingInstances(Json change) {
-        return change.list("overriddenOn").stream().map(it -> it.text("node")).distinct().toList();
+    static List<String> overridingInstances(Change change) {
+        return change.effects().overriddenOn().stream().map(EffectView.Instance::node).distinct().toList();
     }
 
     /** The store names only three instances that override the same properties. */
@@ -126,19 +133,19 @@ public final class ChangeUse {
         return String.join(", ", overriding) + (overriding.size() < 3 ? "" : " and perhaps more");
     }
 
-    private static Stream<String> doubtsAbout(Json change, Json usage, Set<String> restarted) {
-        String subject = change.text("name") + (usage.has("application") ? " in " + usage.text("application") : "");
-        if (usage.has("shadowedBy")) {
+    private static Stream<String> doubtsAbout(Change change, EffectView.User user, Set<String> restarted) {
+        String subject = change.name() + (user.application().isEmpty() ? "" : " in " + user.application());
+        UsageView usage = user.usage();
+        if (usage.shadowedBy() != null) {
             return Stream.of(subject + " is overridden");
-        } else if (usage.has("ignoredBy")) {
+        } else if (!usage.ignoredBy().isEmpty()) {
             return Stream.of(subject + " is ignored by a bean that is created before the store is read");
         }
-        boolean needsRestart = usage.has("keptBy") || usage.text("effect").equals("restart");
-        return needsRestart && !restarted.contains(usage.text("application")) ? Stream.of(subject + " needs a restart")
+        return keepsOldValue(usage) && !restarted.contains(user.application()) ? Stream.of(subject + " needs a restart")
                 : Stream.empty();
     }
 
-    static boolean beginsLater(Json plan) {
-        return plan.text("kind").equals("BEGIN") && (!plan.has("event") || plan.text("event").equals("PLANNED"));
+    static boolean keepsOldValue(UsageView usage) {
+        return !usage.keptBy().isEmpty() || usage.effect().equals("restart");
     }
 }

@@ -8,39 +8,43 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import io.quarkiverse.raftconfig.cli.client.Json;
+import io.quarkiverse.raftconfig.api.applications.ApplicationsView;
+import io.quarkiverse.raftconfig.api.applications.InstancesView;
 import io.quarkiverse.raftconfig.cli.terminal.Table;
 
 /**
  * Shows the single instances for {@link StatusReport}: their versions, their health, and those that are cut off.
  *
  * @param running the response of {@code GET /applications}
- * @param answers those of {@code GET /applications/{application}/instances}, for the applications that were asked
+ * @param answers for the applications that were asked and have answered
+ * @param unanswered the names of the others that were asked
  */
-record InstancesReport(Json running, List<Json> answers) {
+public record InstancesReport(ApplicationsView running, List<InstancesView> answers, List<String> unanswered) {
     private static final int ROWS_MAX = 100;
     private static final String UNKNOWN = "unknown";
     private static final List<String> WORST_FIRST = List.of("down", UNKNOWN, "restarting", "ready");
 
+    private record Row(String application, InstancesView.Instance instance) {
+    }
+
     List<String> table() {
-        List<Json> all = answers.stream()
-                .flatMap(answer -> answer.list("instances").stream()
-                        .map(it -> it.with("application", answer.text("application"))))
-                .sorted(Comparator.comparingInt(it -> WORST_FIRST.indexOf(it.text("health")))).toList();
+        List<Row> all = answers.stream()
+                .flatMap(answer -> answer.instances().stream().map(it -> new Row(answer.application(), it)))
+                .sorted(Comparator.comparingInt(it -> WORST_FIRST.indexOf(it.instance.health()))).toList();
         Table table = new Table("INSTANCE", "APPLICATION", "VERSION", "HEALTH");
-        all.stream().limit(ROWS_MAX).forEach(it -> table.add(orUnknown(it.text("node")), it.text("application"),
-                orUnknown(it.text("version")), health(it)));
+        all.stream().limit(ROWS_MAX).forEach(it -> table.add(orUnknown(it.instance.node()), it.application,
+                orUnknown(it.instance.version()), health(it.instance)));
         List<String> lines = new ArrayList<>(all.isEmpty() ? List.of() : table.lines());
         if (all.size() > ROWS_MAX) {
             lines.add("To see " + (all.size() - ROWS_MAX) + " more instances, add --json.");
         }
-        List<String> failed = answers.stream().filter(it -> !it.has("instances")).map(it -> it.text("application")).toList();
-        if (!failed.isEmpty()) {
-            lines.add("The health of the instances of " + String.join(", ", failed)
+        if (!unanswered.isEmpty()) {
+            lines.add("The health of the instances of " + String.join(", ", unanswered)
                     + " is not known. The store has not answered, or has an earlier version.");
         }
-        if (answers.size() < running.list("applications").size()) {
-            lines.add("To see the instances of " + (answers.isEmpty() ? "an" : "another") + " application, add --app NAME.");
+        int asked = answers.size() + unanswered.size();
+        if (asked < running.applications().size()) {
+            lines.add("To see the instances of " + (asked == 0 ? "an" : "another") + " application, add --app NAME.");
         }
         return lines;
     }
@@ -49,8 +53,8 @@ record InstancesReport(Json running, List<Json> answers) {
         return text.isEmpty() ? UNKNOWN : text;
     }
 
-    private static String health(Json instance) {
-        return instance.text("health") + switch (instance.text("reason")) {
+    private static String health(InstancesView.Instance instance) {
+        return instance.health() + switch (instance.reason()) {
             case "starting" -> ": it is starting";
             case "no-checks" -> ": it has no health checks";
             case "no-answer" -> ": no answer in time";
@@ -59,47 +63,47 @@ record InstancesReport(Json running, List<Json> answers) {
         };
     }
 
-    private static String downChecks(List<Json> instances) {
-        List<String> names = instances.stream().flatMap(it -> it.texts("downChecks").stream()).distinct().toList();
+    private static String downChecks(List<InstancesView.Instance> instances) {
+        List<String> names = instances.stream().flatMap(it -> it.downChecks().stream()).distinct().toList();
         return names.isEmpty() ? "" : ": " + String.join(", ", names);
     }
 
     /** One line for each build that has dropped a name which another build of its application still reads. */
     List<String> unreadByOneBuild() {
-        return running.list("applications").stream()
-                .flatMap(application -> application.list("builds").stream().filter(it -> it.has("unread"))
-                        .map(build -> "Stored values that " + release(application.text("name"), build.text("id"))
-                                + " does not read, but another build does: " + String.join(", ", build.texts("unread"))))
+        return running.applications().stream()
+                .flatMap(application -> application.builds().stream().filter(it -> !it.unread().isEmpty())
+                        .map(build -> "Stored values that " + release(application.name(), build.id())
+                                + " does not read, but another build does: " + String.join(", ", build.unread())))
                 .toList();
     }
 
     private String release(String application, String build) {
         String versions = instancesOf(application).orElse(List.of()).stream()
-                .filter(it -> it.text("build").equals(build) && it.has("version")).map(it -> " " + it.text("version"))
+                .filter(it -> it.build().equals(build) && !it.version().isEmpty()).map(it -> " " + it.version())
                 .distinct().sorted().collect(Collectors.joining(","));
         return application + versions + " (build " + build + ")";
     }
 
     /** Empty unless they were asked, and the store has answered. */
-    private Optional<List<Json>> instancesOf(String application) {
-        return answers.stream().filter(it -> it.text("application").equals(application) && it.has("instances")).findFirst()
-                .map(it -> it.list("instances"));
+    private Optional<List<InstancesView.Instance>> instancesOf(String application) {
+        return answers.stream().filter(it -> it.application().equals(application)).findFirst()
+                .map(it -> it.instances());
     }
 
     List<String> problems(OfferedCommands commands) {
         List<String> problems = new ArrayList<>();
-        for (Json application : running.list("applications")) {
-            String name = application.text("name");
+        for (ApplicationsView.Application application : running.applications()) {
+            String name = application.name();
             instancesOf(name).map(InstancesReport::answered).orElseGet(() -> reported(application, commands))
                     .forEach(it -> problems.add(name + ": " + it));
         }
-        running.list("cutOff").stream().map(InstancesReport::cutOff).forEach(problems::add);
+        running.cutOff().stream().map(InstancesReport::cutOff).forEach(problems::add);
         return problems;
     }
 
-    private static List<String> answered(List<Json> instances) {
-        long down = count(instances, it -> it.text("health").equals("down"));
-        long silent = count(instances, it -> it.text("reason").equals("no-answer"));
+    private static List<String> answered(List<InstancesView.Instance> instances) {
+        long down = count(instances, it -> it.health().equals("down"));
+        long silent = count(instances, it -> it.reason().equals("no-answer"));
         String ofAll = " of " + instances.size() + " instances ";
         return Stream.of(down == 0 ? "" : down + ofAll + (down == 1 ? "is" : "are") + " down" + downChecks(instances),
                 silent == 0 ? ""
@@ -108,25 +112,25 @@ record InstancesReport(Json running, List<Json> answers) {
                 .filter(it -> !it.isEmpty()).toList();
     }
 
-    private static long count(List<Json> instances, Predicate<Json> which) {
+    private static long count(List<InstancesView.Instance> instances, Predicate<InstancesView.Instance> which) {
         return instances.stream().filter(which).count();
     }
 
     /** What the instances have reported by themselves. It is older than an answer. */
-    private static List<String> reported(Json application, OfferedCommands commands) {
-        long count = application.number("notReady", 0);
+    private static List<String> reported(ApplicationsView.Application application, OfferedCommands commands) {
+        long count = application.notReady();
         return count == 0 ? List.of()
-                : List.of(count + " of " + application.text("instances") + " instances "
+                : List.of(count + " of " + application.instances() + " instances "
                         + (count == 1 ? "was not ready at its" : "were not ready at their") + " last probe. Run: "
-                        + commands.status(application.text("name")));
+                        + commands.status(application.name()));
     }
 
-    private static String cutOff(Json entry) {
-        long count = entry.number("instances", 0);
-        String what = (entry.isTrue("atLeast") ? "at least " : "") + count
+    private static String cutOff(ApplicationsView.CutOff entry) {
+        long count = entry.instances();
+        String what = (entry.atLeast() ? "at least " : "") + count
                 + (count == 1 ? " instance gets" : " instances get") + " no changes, because ";
-        String token = "the token " + entry.text("token");
-        return (entry.has("application") ? entry.text("application") + ": " + what + token + " was withdrawn"
+        String token = "the token " + entry.token();
+        return (entry.application() != null ? entry.application() + ": " + what + token + " was withdrawn"
                 : what + "the store does not have " + token)
                 + ". Restart " + (count == 1 ? "it" : "them") + " with a new token";
     }

@@ -3,7 +3,8 @@ package io.quarkiverse.raftconfig.cli.report;
 import java.util.ArrayList;
 import java.util.List;
 
-import io.quarkiverse.raftconfig.cli.client.Json;
+import io.quarkiverse.raftconfig.api.properties.PlanList;
+import io.quarkiverse.raftconfig.api.properties.PlanView;
 import io.quarkiverse.raftconfig.cli.terminal.Table;
 
 /** Shows changes that begin later, and the ends of temporary values. */
@@ -12,26 +13,27 @@ public final class PlanReport {
     }
 
     /** @param response of {@code GET /plans} */
-    public static List<String> of(Json response) {
+    public static List<String> of(PlanList response) {
         Table table = new Table("NAME", "PLAN", "BY", "COMMENT");
-        response.list("plans")
-                .forEach(it -> table.add(it.text("name"), cell(it), it.text("by"), ValueFormat.cell(it.text("comment"))));
-        List<String> lines = new ArrayList<>(response.list("plans").isEmpty() ? List.of("Nothing is planned.") : table.lines());
-        if (!response.list("dropped").isEmpty()) {
+        response.plans()
+                .forEach(it -> table.add(it.name(), cell(it), it.by(), ValueFormat.cell(it.comment())));
+        List<String> lines = new ArrayList<>(response.plans().isEmpty() ? List.of("Nothing is planned.") : table.lines());
+        if (!response.dropped().isEmpty()) {
             lines.addAll(List.of("", "Plans that the store has dropped:"));
-            response.list("dropped").forEach(it -> lines.add("! " + ChangeLines.plan(it) + ": " + it.text("reason")));
+            response.dropped()
+                    .forEach(it -> lines.add("! " + ChangeLines.plan(it.plan()) + ": " + ValueFormat.orEmpty(it.reason())));
         }
         return lines;
     }
 
     /** What will happen to a property, and when. */
-    public static String cell(Json plan) {
-        boolean removes = !plan.has("value") && !plan.has("masked");
-        String at = ValueFormat.time(plan.text("at"));
-        if (plan.text("kind").equals("END")) {
+    public static String cell(PlanView plan) {
+        boolean removes = !plan.hasValue();
+        String at = ValueFormat.time(plan.at());
+        if (plan.kind().equals("END")) {
             return "ends at " + at + (removes ? "" : ", back to " + ValueFormat.cell(plan));
         }
         return (removes ? "is removed" : "becomes " + ValueFormat.cell(plan)) + " at " + at
-                + (plan.has("until") ? ", until " + ValueFormat.time(plan.text("until")) : "");
+                + (plan.until() != null ? ", until " + ValueFormat.time(plan.until()) : "");
     }
 }

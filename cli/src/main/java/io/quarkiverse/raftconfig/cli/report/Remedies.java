@@ -10,7 +10,9 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-import io.quarkiverse.raftconfig.cli.client.Json;
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.api.ReasonView;
 
 /**
  * What a user of the command can do about a rejection. The message of the store says what is wrong, and may change. So a remedy
@@ -103,28 +105,30 @@ public record Remedies(Set<String> options, String body) {
         return entry(code, List.of(sentences));
     }
 
-    /**
-     * The sentences that follow the message of {@code reason}, each after a space; empty if there are none.
-     *
-     * @param reason a problem, a violation, or an entry of {@code skipped} or {@code startProblems}
-     */
-    String of(Json reason) {
-        Json arguments = reason.at("arguments");
-        if (arguments.isTrue("variable")) {
+    /** The sentences that follow the message of {@code reason}, each after a space; empty if there are none. */
+    String of(ReasonView reason) {
+        Map<String, Object> arguments = reason.arguments();
+        if (isTrue(arguments.get("variable"))) {
             // Under its own name, an unused variable would have no effect. The message has the way out.
             return "";
         }
         List<String> sentences = new ArrayList<>();
-        for (String sentence : BY_CODE.getOrDefault(reason.text("code"), List.of())) {
-            if (isPossible(sentence) && ARGUMENT.matcher(sentence).results().allMatch(it -> arguments.has(it.group(1)))) {
+        for (String sentence : BY_CODE.getOrDefault(reason.code(), List.of())) {
+            if (isPossible(sentence)
+                    && ARGUMENT.matcher(sentence).results().allMatch(it -> arguments.get(it.group(1)) != null)) {
                 sentences.add(
-                        ARGUMENT.matcher(sentence).replaceAll(it -> Matcher.quoteReplacement(arguments.text(it.group(1)))));
+                        ARGUMENT.matcher(sentence)
+                                .replaceAll(it -> Matcher.quoteReplacement(String.valueOf(arguments.get(it.group(1))))));
             }
         }
-        if (!sentences.isEmpty() && arguments.isTrue("forwarded")) {
+        if (!sentences.isEmpty() && isTrue(arguments.get("forwarded"))) {
             sentences.add("This node is a follower, so also name a member in --store.");
         }
         return sentences.isEmpty() ? "" : " " + String.join(" ", sentences);
+    }
+
+    private static boolean isTrue(@Nullable Object argument) {
+        return String.valueOf(argument).equals("true");
     }
 
     private boolean isPossible(String sentence) {

@@ -9,6 +9,10 @@ import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.api.applications.SchemaView;
+import io.quarkiverse.raftconfig.api.cluster.StatusView;
+import io.quarkiverse.raftconfig.api.properties.EffectView;
+import io.quarkiverse.raftconfig.api.properties.UsageView;
 import io.quarkiverse.raftconfig.cli.client.Json;
 import io.quarkiverse.raftconfig.cli.client.Request;
 import io.quarkiverse.raftconfig.cli.client.StoreClient;
@@ -20,44 +24,48 @@ public final class RestartAdvice {
     private static final int PLACES_MAX = 5;
 
     private final StoreClient store;
-    private final Map<String, Json> schemas = new HashMap<>();
+    private final Map<String, SchemaView> schemas = new HashMap<>();
     private @Nullable String ownApplication;
+
+    /** @param name of the property, without its profile */
+    private record Use(String name, List<String> keptBy) {
+    }
 
     public RestartAdvice(StoreClient store) {
         this.store = store;
     }
 
     /** One line for each application that keeps the old value of one of {@code changes}. */
-    List<String> of(List<Json> changes) {
-        Map<String, List<Json>> byApplication = new TreeMap<>();
-        for (Json change : changes) {
-            // Without other applications, the change itself has the usage by the application of the store.
-            for (Json usage : change.has("usedBy") ? change.list("usedBy") : List.of(change)) {
+    List<String> of(List<Change> changes) {
+        Map<String, List<Use>> byApplication = new TreeMap<>();
+        for (Change change : changes) {
+            for (EffectView.User user : change.users()) {
+                UsageView usage = user.usage();
                 // A removal may bring back the value that the instances still have.
-                boolean mayDiffer = usage.has("keptBy") || change.has("value") || change.has("masked");
-                if (usage.text("effect").equals("restart") && mayDiffer && !usage.has("inactiveProfile")
-                        && !usage.has("shadowedBy")) {
-                    byApplication.computeIfAbsent(applicationOf(usage), it -> new ArrayList<>())
-                            .add(usage.with("name", OwnNames.withoutProfile(change.text("name"))));
+                boolean mayDiffer = !usage.keptBy().isEmpty() || change.hasValue();
+                if (usage.effect().equals("restart") && mayDiffer && !usage.inactiveProfile() && usage.shadowedBy() == null) {
+                    byApplication.computeIfAbsent(applicationOf(user), it -> new ArrayList<>())
+                            .add(new Use(OwnNames.withoutProfile(change.name()), usage.keptBy()));
                 }
             }
         }
         return byApplication.entrySet().stream().limit(APPLICATIONS_MAX).map(it -> line(it.getKey(), it.getValue())).toList();
     }
 
-    private String applicationOf(Json usage) {
-        if (usage.has("application")) {
-            return usage.text("application");
+    private String applicationOf(EffectView.User user) {
+        if (!user.application().isEmpty()) {
+            return user.application();
         } else if (ownApplication == null) {
-            ownApplication = store.tryToRead(Request.get("status").withoutTimeout()).at("application").text("name");
+            ownApplication = store.tryToRead(Request.get("status").withoutTimeout()).as(StatusView.class).application().name();
         }
         return ownApplication;
     }
 
-    private String line(String application, List<Json> usages) {
-        Json schema = application.isEmpty() ? Json.MISSING
+    private String line(String application, List<Use> usages) {
+        SchemaView schema = application.isEmpty() ? Json.MISSING.as(SchemaView.class)
                 : schemas.computeIfAbsent(application,
-                        name -> store.tryToRead(Request.get("applications", name, "schema").withoutTimeout()));
+                        name -> store.tryToRead(Request.get("applications", name, "schema").withoutTimeout())
+                                .as(SchemaView.class));
         List<String> places = usages.stream().flatMap(it -> places(it, schema)).distinct().toList();
         String who = places.isEmpty() ? "its code keeps"
                 : String.join(", ", places.subList(0, Math.min(PLACES_MAX, places.size())))
@@ -67,17 +75,17 @@ public final class RestartAdvice {
     }
 
     /** A bean that was not created yet has no old value, so only its declaration names it. */
-    private static Stream<String> places(Json usage, Json schema) {
-        return usage.has("keptBy") ? usage.texts("keptBy").stream()
-                : schema.list("declarations").stream()
-                        .filter(it -> it.text("name").equals(usage.text("name")) && it.text("effect").equals("restart"))
-                        .map(it -> it.text("declaredBy"));
+    private static Stream<String> places(Use usage, SchemaView schema) {
+        return !usage.keptBy().isEmpty() ? usage.keptBy().stream()
+                : schema.declarations().stream()
+                        .filter(it -> it.name().equals(usage.name()) && it.effect().equals("restart"))
+                        .map(it -> it.declaredBy());
     }
 
-    private static String remedy(List<Json> usages, Json schema, List<String> places) {
-        if (usages.stream().allMatch(it -> it.text("name").startsWith("quarkus."))) {
+    private static String remedy(List<Use> usages, SchemaView schema, List<String> places) {
+        if (usages.stream().allMatch(it -> it.name().startsWith("quarkus."))) {
             return "Quarkus reads such a setting only at the start.";
-        } else if (schema.has("live") && schema.list("live").isEmpty()) {
+        } else if (schema.live() != null && schema.live().isEmpty()) {
             return "It was built without quarkus.raft-config.live. To avoid restarts, set that to safe in its "
                     + "application.properties, and build it again.";
         } else if (places.stream().anyMatch(it -> it.startsWith("a loop in "))) {

@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.cli.client.Json;
+import io.quarkiverse.raftconfig.api.applications.RestartView;
 import io.quarkiverse.raftconfig.cli.terminal.Table;
 
 /** Shows the responses of {@code POST /restarts}. */
@@ -16,57 +16,57 @@ public final class RestartReport {
     }
 
     /** The waiting names and the instances. */
-    public static List<String> preview(Json response) {
-        List<String> names = response.texts("names");
+    public static List<String> preview(RestartView response) {
+        List<String> names = response.names();
         Table table = new Table("INSTANCE", "KIND", "READY", "RESTART");
-        response.list("instances").forEach(it -> table.add(it.text("node").isEmpty() ? "(unknown)" : it.text("node"),
-                it.isTrue("member") ? "member" : "follower", it.isTrue("ready") ? "yes" : "no", restart(it)));
-        response.texts("away").stream()
-                .filter(node -> response.list("instances").stream().noneMatch(it -> it.text("node").equals(node)))
+        response.instances().forEach(it -> table.add(it.node().isEmpty() ? "(unknown)" : it.node(),
+                it.member() ? "member" : "follower", it.ready() ? "yes" : "no", restart(it)));
+        response.away().stream()
+                .filter(node -> response.instances().stream().noneMatch(it -> it.node().equals(node)))
                 .forEach(node -> table.add(node, "", "no", "in progress"));
         List<String> lines = new ArrayList<>();
         if (!names.isEmpty()) {
             lines.addAll(
-                    List.of(response.text("application") + " waits for a restart for " + String.join(", ", names) + ".", ""));
+                    List.of(response.application() + " waits for a restart for " + String.join(", ", names) + ".", ""));
         }
         lines.addAll(table.lines());
         return lines;
     }
 
-    private static String restart(Json instance) {
-        String need = instance.isTrue("needsRestart") ? "needed" : "not needed";
-        return switch (instance.text("status")) {
+    private static String restart(RestartView.Instance instance) {
+        String need = instance.needsRestart() ? "needed" : "not needed";
+        return switch (instance.status()) {
             case "running", "" -> need;
             case "leaving" -> "in progress";
-            case "unsupervised" -> instance.isTrue("needsRestart") ? "by hand: it is not supervised" : need;
-            case "job" -> instance.isTrue("needsRestart") ? "by hand: it has not called Quarkus.waitForExit()" : need;
+            case "unsupervised" -> instance.needsRestart() ? "by hand: it is not supervised" : need;
+            case "job" -> instance.needsRestart() ? "by hand: it has not called Quarkus.waitForExit()" : need;
             case "pinned" -> "by hand: it has startup.values";
             case "silent" -> "not known: it has not answered";
-            default -> need + " (" + instance.text("status") + ")";
+            default -> need + " (" + instance.status() + ")";
         };
     }
 
     /** Such as "3 instances of kiosk". */
-    public static String subject(Json response) {
-        long count = response.list("instances").stream().filter(it -> it.isTrue("needsRestart")).count();
-        return (count == 0 ? "the instances" : ValueFormat.count(count, "instance")) + " of " + response.text("application");
+    public static String subject(RestartView response) {
+        long count = response.instances().stream().filter(it -> it.needsRestart()).count();
+        return (count == 0 ? "the instances" : ValueFormat.count(count, "instance")) + " of " + response.application();
     }
 
-    public static List<String> returned(Json response) {
-        return response.list("returned").stream().map(it -> "  " + it.text("node") + " is ready again, after "
-                + Math.round(it.number("afterMillis", 0) / 1000.0) + " s").toList();
+    public static List<String> returned(RestartView response) {
+        return response.returned().stream().map(it -> "  " + it.node() + " is ready again, after "
+                + Math.round(it.afterMillis() / 1000.0) + " s").toList();
     }
 
-    public static String done(Json response) {
-        int count = response.list("instances").size();
+    public static String done(RestartView response) {
+        int count = response.instances().size();
         return (count == 1 ? "The only instance uses" : "All " + count + " instances use") + " revision "
-                + response.text("revision") + ".";
+                + response.revision() + ".";
     }
 
     /** Names the instances whose other health checks and live beans the store can't see. Empty if there are none. */
-    public static List<String> partlyKnown(Json response) {
-        List<String> nodes = response.list("instances").stream().filter(it -> it.isTrue("readinessOnly"))
-                .map(it -> it.text("node")).toList();
+    public static List<String> partlyKnown(RestartView response) {
+        List<String> nodes = response.instances().stream().filter(it -> it.readinessOnly())
+                .map(it -> it.node()).toList();
         return nodes.isEmpty() ? List.of()
                 : List.of("! The liveness of these instances is not known, because of an earlier version: "
                         + String.join(", ", nodes) + ".");
@@ -77,15 +77,15 @@ public final class RestartReport {
      *
      * @param goodRevision with which the member runs; null if it is not known
      */
-    public static List<String> wayBack(Json response, @Nullable Long goodRevision) {
-        List<Json> members = response.list("instances").stream().filter(it -> it.isTrue("member")).toList();
-        if (members.size() != 1 || !members.get(0).isTrue("needsRestart")) {
+    public static List<String> wayBack(RestartView response, @Nullable Long goodRevision) {
+        List<RestartView.Instance> members = response.instances().stream().filter(it -> it.member()).toList();
+        if (members.size() != 1 || !members.getFirst().needsRestart()) {
             return List.of();
         }
         // The setting rejects revision 0, which has no values.
         String values = goodRevision == null || goodRevision == 0 ? "none" : goodRevision.toString();
         return List.of(
-                "! " + members.get(0).text("node")
+                "! " + members.getFirst().node()
                         + " is the only member. If a value stops its start, no store is left to undo it.",
                 "  In that case, start it with QUARKUS_RAFT_CONFIG_STARTUP_VALUES="
                         + values + " (quarkus.raft-config.startup.values),",
@@ -97,12 +97,12 @@ public final class RestartReport {
      *
      * @param restart the command that goes on with it
      */
-    public static List<String> stopped(Json result, String restart) {
-        String subject = "restart of " + result.text("application");
-        String detail = result.text("detail");
-        Stream<String> lines = switch (result.text("state")) {
+    public static List<String> stopped(RestartView result, String restart) {
+        String subject = "restart of " + result.application();
+        String detail = result.detail();
+        Stream<String> lines = switch (result.state()) {
             case "failed" -> Stream.of("The " + subject + " has stopped, because a start has failed.",
-                    result.has("failedStart") && !result.has("brokenInstance") ? "" : detail);
+                    result.failedStart() != null && result.brokenInstance() == null ? "" : detail);
             case "timed-out" ->
                 Stream.of("The " + subject + " has timed out.", detail, "When all instances are ready again, run: " + restart);
             case "needs-downtime" -> Stream.of(detail, "To restart it anyway: " + restart + " --accept downtime");

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-import io.quarkiverse.raftconfig.cli.client.Json;
+import io.quarkiverse.raftconfig.api.ReasonView;
 
 /**
  * A summary, and lists with headings. No stored text begins a line, so it can't end a code block in the comment of a pull
@@ -33,23 +33,25 @@ final class SectionedReport {
         add(heading, warnings, it -> "! " + it);
     }
 
-    /**
-     * Shows each reason once, with its remedies, because most properties of a file may have the same one.
-     *
-     * @param textField has the message of an entry
-     */
-    void warnByReason(String heading, List<Json> entries, Function<Json, String> subject, String textField, Remedies remedies) {
+    /** Something that is wrong with {@code subject}. */
+    record Entry(String subject, String message, ReasonView reason) {
+        Entry(String subject, String message) {
+            this(subject, message, new ReasonView("", Map.of(), null));
+        }
+    }
+
+    /** Shows each reason once, with its remedies, because most properties of a file may have the same one. */
+    void warnByReason(String heading, List<Entry> entries, Remedies remedies) {
         Map<String, List<String>> names = new LinkedHashMap<>();
-        for (Json entry : entries) {
-            String remedy = remedies.of(entry);
-            String reason = entry.text(textField) + (remedy.isEmpty() || entry.text(textField).endsWith("?") ? "" : ".")
-                    + remedy;
-            names.computeIfAbsent(reason, it -> new ArrayList<>()).add(subject.apply(entry));
+        for (Entry entry : entries) {
+            String remedy = remedies.of(entry.reason);
+            String reason = entry.message + (remedy.isEmpty() || entry.message.endsWith("?") ? "" : ".") + remedy;
+            names.computeIfAbsent(reason, it -> new ArrayList<>()).add(entry.subject);
         }
         List<String> warnings = new ArrayList<>();
         names.forEach((reason, all) -> {
             if (all.size() == 1) {
-                warnings.add(all.get(0) + " " + reason);
+                warnings.add(all.getFirst() + " " + reason);
             } else {
                 warnings.add("Each of the next " + all.size() + " properties " + reason);
                 all.forEach(name -> warnings.add("  " + name));

@@ -7,7 +7,8 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import io.quarkiverse.raftconfig.cli.client.Json;
+import io.quarkiverse.raftconfig.api.writes.TrialResult;
+import io.quarkiverse.raftconfig.api.writes.TrialView;
 import io.quarkiverse.raftconfig.cli.client.ServerSentEvent;
 import io.quarkiverse.raftconfig.cli.terminal.Terminal;
 
@@ -25,9 +26,10 @@ public final class TrialProgress implements Predicate<ServerSentEvent> {
     public boolean test(ServerSentEvent event) {
         String line = shown;
         if (event.name().equals("step")) {
-            step = event.data().text("step");
-            line = line(event.data());
-        } else if (event.name().equals("result") && step.equals("call") && isSuccess(event.data())) {
+            TrialView progress = event.data().as(TrialView.class);
+            step = progress.step();
+            line = line(progress);
+        } else if (event.name().equals("result") && step.equals("call") && isSuccess(event.data().as(TrialResult.class))) {
             line = "No instance has tried the values, because none that runs declares these properties.";
         }
         if (!line.equals(shown)) {
@@ -37,34 +39,34 @@ public final class TrialProgress implements Predicate<ServerSentEvent> {
         return true;
     }
 
-    private static boolean isSuccess(Json result) {
-        return result.number("status", 0) / 100 == 2;
+    private static boolean isSuccess(TrialResult result) {
+        return result.status() / 100 == 2;
     }
 
-    private static String line(Json step) {
-        String where = switch (step.text("step")) {
+    private static String line(TrialView step) {
+        String where = switch (step.step()) {
             case "call" -> "Observing the instances with the stored values";
             case "one" -> "Trying on one instance of each application";
             case "some" -> "Trying on one instance in ten";
             default -> "Trying on all instances";
         };
-        long observing = step.number("observing", 0);
+        long observing = step.observing();
         String counts = Stream
-                .of(entry("being observed", step.number("open", 0) + observing),
-                        entry("healthy", step.number("fine", 0) - observing),
-                        entry("failed", step.number("objected", 0)), entry("lost", step.number("lost", 0)),
-                        entry("unable to try", step.number("unable", 0)))
+                .of(entry("being observed", step.open() + observing),
+                        entry("healthy", step.fine() - observing),
+                        entry("failed", step.objected()), entry("lost", step.lost()),
+                        entry("unable to try", step.unable()))
                 .filter(it -> it.getValue() > 0).map(it -> it.getValue() + " " + it.getKey()).collect(Collectors.joining(", "));
-        return where + (counts.isEmpty() || step.text("step").equals("call") ? "" : ": " + counts);
+        return where + (counts.isEmpty() || step.step().equals("call") ? "" : ": " + counts);
     }
 
     /** What the instances have seen together, if there are several. */
-    static List<String> summary(Json trial) {
-        Json comparison = trial.at("comparison");
-        if (comparison.isMissing() || trial.number("fine", 0) <= 1) {
+    static List<String> summary(TrialView trial) {
+        TrialView.Comparison comparison = trial.comparison();
+        if (comparison == null || trial.fine() <= 1) {
             return List.of();
         }
-        return List.of("= in total: " + ValueFormat.count(comparison.at("during").number("requests", 0), "HTTP request")
-                + (comparison.isTrue("tooFewRequests") ? " (too few to notice anything but a total failure)" : ""));
+        return List.of("= in total: " + ValueFormat.count(comparison.during().requests(), "HTTP request")
+                + (comparison.tooFewRequests() ? " (too few to notice anything but a total failure)" : ""));
     }
 }

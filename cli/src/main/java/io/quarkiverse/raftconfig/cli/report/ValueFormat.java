@@ -2,7 +2,11 @@ package io.quarkiverse.raftconfig.cli.report;
 
 import java.util.Arrays;
 
-import io.quarkiverse.raftconfig.cli.client.Json;
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.api.properties.ChangeView;
+import io.quarkiverse.raftconfig.api.properties.UsageView;
+import io.quarkiverse.raftconfig.api.properties.Valued;
 
 /** Shows values and times in one line. */
 public final class ValueFormat {
@@ -15,10 +19,22 @@ public final class ValueFormat {
     private ValueFormat() {
     }
 
-    /** @param holder a property, change or plan */
-    static String quoted(Json holder, String field) {
-        boolean isMasked = holder.has("masked") || (field.equals("old") && holder.has("oldMasked"));
-        return isMasked ? SECRET : quoted(holder.text(field));
+    /** Empty for null. */
+    public static String orEmpty(@Nullable Object value) {
+        return value == null ? "" : value.toString();
+    }
+
+    /** For a number that is never 0, unless the store has left it out. */
+    public static String ifKnown(long number) {
+        return number == 0 ? "" : String.valueOf(number);
+    }
+
+    static String quoted(Valued holder) {
+        return holder.masked() ? SECRET : quoted(orEmpty(holder.value()));
+    }
+
+    static String quotedOld(Change change) {
+        return change.masked() || change.oldMasked() ? SECRET : quoted(orEmpty(change.old()));
     }
 
     static String quoted(String text) {
@@ -28,28 +44,29 @@ public final class ValueFormat {
     }
 
     /** Leaves out the start of long values, such as feature flags, if it would hide their first difference. */
-    static String oldAndNew(Json change) {
-        String old = change.text("old");
-        String value = change.text("value");
+    static String oldAndNew(Change change) {
+        String old = orEmpty(change.old());
+        String value = orEmpty(change.value());
         int same = Arrays.mismatch(old.codePoints().toArray(), value.codePoints().toArray());
-        if (change.has("masked") || same < IN_REPORTS_MAX - CONTEXT) {
-            return quoted(change, "old") + " -> " + quoted(change, "value");
+        if (change.masked() || same < IN_REPORTS_MAX - CONTEXT) {
+            return quotedOld(change) + " -> " + quoted(change);
         }
         int from = old.offsetByCodePoints(0, same - CONTEXT);
         return "..." + quoted(old.substring(from)) + " -> ..." + quoted(value.substring(from));
     }
 
     /** The value of a property or change, for a table. */
-    public static String cell(Json holder) {
-        return holder.has("masked") ? SECRET : cell(holder.text("value"));
+    public static String cell(Valued holder) {
+        return holder.masked() ? SECRET : cell(holder.value());
     }
 
     /** As {@link #cell}, for the value before a change. */
-    public static String oldCell(Json change) {
-        return change.has("masked") || change.has("oldMasked") ? SECRET : cell(change.text("old"));
+    public static String oldCell(ChangeView change) {
+        return change.masked() || change.oldMasked() ? SECRET : cell(change.old());
     }
 
-    public static String cell(String text) {
+    public static String cell(@Nullable String content) {
+        String text = orEmpty(content);
         String shown = start(text, IN_TABLES_MAX);
         return shown.replace("\n", "\\n") + (shown.equals(text) ? "" : "...");
     }
@@ -69,8 +86,8 @@ public final class ValueFormat {
      *
      * @param winner the {@code shadowedBy} of a response
      */
-    public static boolean isLogFilter(Json winner, String name) {
-        return winner.text("name").startsWith("quarkus.log.") && !name.endsWith(winner.text("name"));
+    public static boolean isLogFilter(UsageView.Shadow winner, String name) {
+        return winner.name().startsWith("quarkus.log.") && !name.endsWith(winner.name());
     }
 
     /** Without the fraction of a second. */

@@ -12,7 +12,13 @@ import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.cli.client.Json;
+import io.quarkiverse.raftconfig.api.properties.ProposalView;
+import io.quarkiverse.raftconfig.api.properties.UsageView;
+import io.quarkiverse.raftconfig.api.writes.DriftView;
+import io.quarkiverse.raftconfig.api.writes.ImportNotes;
+import io.quarkiverse.raftconfig.api.writes.OutcomeView;
+import io.quarkiverse.raftconfig.api.writes.TrialView;
+import io.quarkiverse.raftconfig.cli.report.SectionedReport.Entry;
 
 /**
  * Shows the response to a write or a dry run. Warnings come before the changes, because a pipeline may cut a long text.
@@ -31,7 +37,6 @@ public record WriteReport(Remedies remedies, @Nullable String application, @Null
 
     /** All applications read these profiles. */
     private static final Pattern SHARED = Pattern.compile("(?s)(?:%(?:prod|dev|test)\\.|[^%]).*");
-    private static final Set<String> REST_OF_FILE = Set.of("skipped", "drift", "missingSecrets", "unresolvedVariables");
     private static final Set<String> PROTECTED = Set.of("protected", "protected-setting");
     private static final String OTHERS_UNKNOWN = "This node lacks the changes of some applications from that time. "
             + "If the revision had any, they stay.";
@@ -45,116 +50,122 @@ public record WriteReport(Remedies remedies, @Nullable String application, @Null
         return new WriteReport(remedies, application, store, restartAdvice, endsWithRestOfFile, profiles, embedding);
     }
 
-    public List<String> of(Json response) {
+    public List<String> of(WriteResponse response) {
         return ended(start(response), response);
     }
 
     /** Without the list of what must stay in the file, which is shown once, after the write. */
-    public List<String> beforeQuestion(Json preview) {
+    public List<String> beforeQuestion(WriteResponse preview) {
         return start(preview).lines();
     }
 
-    private SectionedReport start(Json response) {
-        List<Json> changes = changes(response);
-        if (changes.size() != 1 || response.has("proposal") || response.has("keptSecrets")
-                || (response.has("needsApproval") && !response.has("name"))) {
+    private SectionedReport start(WriteResponse response) {
+        List<Change> changes = changes(response);
+        if (changes.size() != 1 || response.proposal() != null || !response.notes().keptSecrets().isEmpty()
+                || response.needsApproval()) {
             return report(response, summary(response), true);
         }
-        Json change = changes.get(0);
-        String line = ChangeLines.of(OwnNames.shorten(change, application), isShared(change) ? List.of(BY_ALL) : List.of());
-        return report(response, (response.has("dryRun") ? "Dry run" : "Revision " + response.text("revision")) + ": " + line,
-                false);
+        String line = ChangeLines.of(changes(response.shortened(application)).getFirst(),
+                isShared(changes.getFirst()) ? List.of(BY_ALL) : List.of());
+        return report(response, (response.isDryRun() ? "Dry run" : "Revision " + response.revision()) + ": " + line, false);
     }
 
     /** Without what the user has already seen in {@code preview}. */
-    public List<String> after(Json preview, Json response) {
+    public List<String> after(WriteResponse preview, WriteResponse response) {
         SectionedReport report = report(response, summary(response), false);
         report.leaveOut(report(preview, "", false));
         return ended(report, response);
     }
 
-    private List<String> ended(SectionedReport report, Json stored) {
+    private List<String> ended(SectionedReport report, WriteResponse stored) {
         if (endsWithRestOfFile) {
-            Json response = OwnNames.shorten(stored, application);
-            List<Json> rest = new ArrayList<>(skipped(response));
+            WriteResponse response = stored.shortened(application);
+            List<Entry> rest = new ArrayList<>(skipped(response));
             // The store's text says how to lift the protection, but such a setting belongs in the file.
-            rest.replaceAll(it -> PROTECTED.contains(it.text("code"))
-                    ? it.with("reason", "is protected, so the store rejects it")
+            rest.replaceAll(it -> PROTECTED.contains(it.reason().code())
+                    ? new Entry(it.subject(), "is protected, so the store rejects it", it.reason())
                     : it);
-            for (Json drift : response.list("drift")) {
-                String why = drift.text("kind").equals("WRITTEN")
-                        ? "is already in the store, and an import only adds. It "
-                        : "";
-                rest.add(leftOut(drift.text("name"), why + ChangeLines.reasonOfDrift(drift)));
+            for (DriftView drift : response.drift()) {
+                String why = drift.kind().equals("WRITTEN") ? "is already in the store, and an import only adds. It " : "";
+                rest.add(new Entry(drift.name(), why + ChangeLines.reasonOfDrift(drift)));
             }
-            Set<String> listed = rest.stream().map(it -> it.text("name")).collect(Collectors.toSet());
-            response.texts("missingSecrets").stream().filter(it -> !listed.contains(it))
-                    .forEach(it -> rest.add(leftOut(it, "is a secret that the store lacks")));
-            for (String variable : response.texts("unresolvedVariables")) {
-                rest.add(leftOut(variable, "matches no declared property, so the application may not find it in the store"));
+            Set<String> listed = rest.stream().map(Entry::subject).collect(Collectors.toSet());
+            response.notes().missingSecrets().stream().filter(it -> !listed.contains(it))
+                    .forEach(it -> rest.add(new Entry(it, "is a secret that the store lacks")));
+            for (String variable : response.notes().unresolvedVariables()) {
+                rest.add(new Entry(variable, "matches no declared property, so the application may not find it in the store"));
             }
             // The response does not list these.
-            rest.add(leftOut("Any values", "for other profiles, such as %dev. and %test., are not imported"));
-            report.warnByReason("Keep these in the file", rest, WriteReport::subject, "reason", remedies);
+            rest.add(new Entry("Any values", "for other profiles, such as %dev. and %test., are not imported"));
+            report.warnByReason("Keep these in the file", rest, remedies);
             report.add("To write one of these values anyway",
-                    response.list("drift").stream().filter(it -> !it.text("kind").equals("OVERRIDDEN")).limit(1).toList(),
+                    response.drift().stream().filter(it -> !it.kind().equals("OVERRIDDEN")).limit(1).toList(),
                     it -> "  raft-config set NAME VALUE" + Shell.option("--store", store) + Shell.option("--app", application));
         }
         return report.lines();
     }
 
-    private SectionedReport report(Json stored, String summary, boolean listsChanges) {
-        Json response = OwnNames.shorten(stored, application);
-        List<Json> changes = changes(response);
+    private SectionedReport report(WriteResponse stored, String summary, boolean listsChanges) {
+        WriteResponse response = stored.shortened(application);
+        List<Change> changes = changes(response);
+        OutcomeView.Checks checks = response.outcome().checks();
         SectionedReport report = new SectionedReport(summary);
-        if (endsWithRestOfFile) {
-            response = response.only(it -> !REST_OF_FILE.contains(it));
-        }
-        Map<Boolean, List<Json>> driftByKept = response.list("drift").stream()
+        Map<Boolean, List<DriftView>> driftByKept = unlessAtEnd(response.drift()).stream()
                 .collect(Collectors.partitioningBy(isKeptIn(response)));
         report.add("Changed by others", driftByKept.getOrDefault(false, List.of()), ChangeLines::drift);
         report.warn("Stored with their profile, so a later set of the name without it has no effect", withProfiles(changes));
-        report.warn("Secrets that the store lacks", response.texts("missingSecrets"));
-        report.warn("Secrets that keep their stored value", response.texts("keptSecrets"));
+        report.warn("Secrets that the store lacks", unlessAtEnd(response.notes().missingSecrets()));
+        report.warn("Secrets that keep their stored value", response.notes().keptSecrets());
         report.warn("Variables that match no declared property, and are stored under their own names",
-                response.texts("unresolvedVariables"));
-        report.warn("Applications that could not check the values", response.texts("unchecked"));
-        report.warn("Applications that could not make all checks", response.texts("partlyChecked"));
-        report.warnByReason("An application could no longer start", response.list("startProblems"), it -> it.text("name"),
-                "message", remedies);
-        report.warnByReason("It is not known whether the database accepts the login", response.list("notRehearsed"),
-                it -> it.text("name"),
-                "message", remedies);
-        report.warn("Not known", response.isTrue("othersUnknown") ? List.of(OTHERS_UNKNOWN) : List.of());
+                unlessAtEnd(response.notes().unresolvedVariables()));
+        report.warn("Applications that could not check the values", checks.unchecked());
+        report.warn("Applications that could not make all checks", checks.partlyChecked());
+        report.warnByReason("An application could no longer start", entries(checks.startProblems()), remedies);
+        report.warnByReason("It is not known whether the database accepts the login", entries(checks.notRehearsed()), remedies);
+        report.warn("Not known", response.othersUnknown() ? List.of(OTHERS_UNKNOWN) : List.of());
         report.warn("Not in use yet", ChangeUse.lateInstances(response));
         report.add("To take the change back", changes.stream().filter(WriteReport::isRepairedByUndo).limit(1).toList(),
-                it -> "  raft-config undo " + stored.text("revision") + Shell.option("--store", store)
+                it -> "  raft-config undo " + stored.revision() + Shell.option("--store", store)
                         + Shell.option("--app", application));
-        List<Json> remaining = changes.stream().filter(it -> it.has("remaining")).map(it -> it.at("remaining")).toList();
-        List<String> kept = new ArrayList<>(
-                remaining.stream().flatMap(it -> it.texts("elements").stream()).distinct().toList());
-        remaining.stream().limit(1).forEach(it -> kept.add(it.text("advice") + "."));
-        report.warn("Elements that the application keeps", kept);
-        report.add("Cancelled plans", response.list("cancelled"), it -> "! " + ChangeLines.plan(it));
-        report.add("Plans", response.list("plans"),
-                it -> (it.text("event").equals("PLANNED") ? "+ " : "- ") + ChangeLines.plan(it));
-        report.add("Changes", listsChanges ? changes : List.of(), ChangeLines::of);
+        report.warn("Elements that the application keeps", keptElements(changes));
+        report.add("Cancelled plans", checks.cancelled(), it -> "! " + ChangeLines.plan(it));
+        report.add("Plans", response.plans(), it -> (it.event().equals("PLANNED") ? "+ " : "- ") + ChangeLines.plan(it.plan()));
+        report.add("Changes", listsChanges ? changes : List.of(), it -> ChangeLines.of(it, List.of()));
         report.warn("Why a restart is needed", restartAdvice == null ? List.of() : restartAdvice.of(changes(stored)));
-        report.add("Tried on", Stream.concat(
-                response.at("trial").list("instances").stream()
-                        .map(it -> "= " + it.text("application") + " on " + it.text("node") + ": " + it.text("text")),
-                TrialProgress.summary(response.at("trial")).stream()).toList(), it -> it);
-        Stream<Json> keptDrift = driftByKept.getOrDefault(true, List.of()).stream()
-                .map(it -> leftOut(it.text("name"), ChangeLines.reasonOfDrift(it)));
-        report.warnByReason("Left out", Stream.concat(skipped(response).stream(), keptDrift).toList(),
-                WriteReport::subject, "reason", remedies);
-        report.add("Same value, written again to record the source", response.texts("confirmed"), it -> "= " + it);
+        report.add("Tried on", triedOn(response.outcome().trial()), it -> it);
+        Stream<Entry> keptDrift = driftByKept.getOrDefault(true, List.of()).stream()
+                .map(it -> new Entry(it.name(), ChangeLines.reasonOfDrift(it)));
+        report.warnByReason("Left out", Stream.concat(unlessAtEnd(skipped(response)).stream(), keptDrift).toList(), remedies);
+        report.add("Same value, written again to record the source", response.confirmed(), it -> "= " + it);
         return report;
     }
 
+    /** Empty if the last list, with the rest of the file, has these entries. */
+    private <T> List<T> unlessAtEnd(List<T> entries) {
+        return endsWithRestOfFile ? List.of() : entries;
+    }
+
+    private static List<Entry> entries(List<OutcomeView.Warning> warnings) {
+        return warnings.stream().map(it -> new Entry(it.name(), it.message(), it.reason())).toList();
+    }
+
+    private static List<String> keptElements(List<Change> changes) {
+        List<UsageView.Remaining> remaining = changes.stream().flatMap(it -> Stream.ofNullable(it.usage().remaining()))
+                .toList();
+        return Stream.concat(remaining.stream().flatMap(it -> it.elements().stream()).distinct(),
+                remaining.stream().limit(1).map(it -> it.advice() + ".")).toList();
+    }
+
+    private static List<String> triedOn(@Nullable TrialView trial) {
+        return trial == null ? List.of()
+                : Stream.concat(
+                        trial.instances().stream().map(it -> "= " + it.application() + " on " + it.node() + ": " + it.text()),
+                        TrialProgress.summary(trial).stream()).toList();
+    }
+
     /** The written names that have an active profile, and the way to avoid them. */
-    private List<String> withProfiles(List<Json> changes) {
-        List<String> names = changes.stream().filter(it -> !it.text("type").equals("REMOVE")).map(it -> it.text("name"))
+    private List<String> withProfiles(List<Change> changes) {
+        List<String> names = changes.stream().filter(it -> !it.type().equals("REMOVE")).map(Change::name)
                 .filter(it -> it.startsWith("%")).toList();
         List<String> profiles = names.isEmpty() ? List.of() : resolvedProfiles.get();
         List<String> lines = new ArrayList<>(
@@ -166,94 +177,85 @@ public record WriteReport(Remedies remedies, @Nullable String application, @Null
         return lines;
     }
 
-    private static List<Json> skipped(Json response) {
-        return response.list("skipped").stream().map(it -> it.with("code", codeWithRemedy(it))).toList();
+    private List<Entry> skipped(WriteResponse response) {
+        return response.skipped().stream().map(it -> {
+            String subject = it.name().equals("body") ? "The file" : it.name();
+            String message = OwnNames.inMessage(it.reason(), it.details(), application);
+            // The remedy for another object is to skip it, which has happened.
+            return it.details().code().equals("file-has-other-object") ? new Entry(subject, message)
+                    : new Entry(subject, message, it.details());
+        }).toList();
     }
 
     /** The store lists the drift that it keeps in the same field as the drift that it overwrites. */
-    private static Predicate<Json> isKeptIn(Json response) {
+    private static Predicate<DriftView> isKeptIn(WriteResponse response) {
         // The response to a repeated request may lack the changes.
-        if (!response.has("changes") && !response.has("proposal")) {
+        if (response.listed() == null && response.proposal() == null) {
             return drift -> false;
         }
-        Set<String> listed = Stream.concat(changes(response).stream(), response.list("skipped").stream())
-                .map(it -> it.text("name")).collect(Collectors.toSet());
-        return drift -> !listed.contains(drift.text("name"));
-    }
-
-    private static Json leftOut(String name, String reason) {
-        return Json.EMPTY.with("name", name).with("reason", reason);
-    }
-
-    private static String subject(Json leftOut) {
-        return leftOut.text("name").equals("body") ? "The file" : leftOut.text("name");
-    }
-
-    /** The remedy for another object is to skip it, which has happened. */
-    private static String codeWithRemedy(Json skipped) {
-        return skipped.text("code").equals("file-has-other-object") ? "" : skipped.text("code");
+        Set<String> listed = Stream
+                .concat(changes(response).stream().map(Change::name),
+                        response.skipped().stream().map(ImportNotes.Skipped::name))
+                .collect(Collectors.toSet());
+        return drift -> !listed.contains(drift.name());
     }
 
     /** Not if the same value was stored before. */
-    private static boolean isRepairedByUndo(Json change) {
-        return change.has("hasFailed") && !(change.has("old") && change.text("old").equals(change.text("value")));
+    private static boolean isRepairedByUndo(Change change) {
+        return change.hasFailed() && !ValueFormat.orEmpty(change.value()).equals(change.old());
     }
 
     /** In an embedded store, all names belong to one application, unless a follower uses them too. */
-    private boolean isShared(Json change) {
-        if (!SHARED.matcher(change.text("name")).matches()) {
+    private boolean isShared(Change change) {
+        if (!SHARED.matcher(change.name()).matches()) {
             return false;
         }
         String only = embedding.get();
-        return only.isEmpty() || change.list("usedBy").stream().anyMatch(it -> !it.text("application").equals(only));
+        return only.isEmpty() || change.usedBy().stream().anyMatch(it -> !it.application().equals(only));
     }
 
-    private static List<Json> changes(Json response) {
-        Set<String> confirmed = Set.copyOf(response.texts("confirmed"));
-        List<Json> all = response.has("name") ? List.of(response)
-                : (response.has("proposal") ? response.at("proposal") : response).list("changes");
-        // After the write, needsTrial and needsApproval no longer apply.
-        boolean isMade = !response.has("dryRun") && !response.has("proposal");
-        Set<String> rejected = response.list("rejectedBy").stream().flatMap(it -> it.texts("names").stream())
+    private static List<Change> changes(WriteResponse response) {
+        Set<String> confirmed = Set.copyOf(response.confirmed());
+        ProposalView proposal = response.proposal();
+        List<Change> all = proposal == null ? response.changes() : proposal.changes().stream().map(Change::of).toList();
+        boolean isMade = !response.isDryRun() && proposal == null;
+        Set<String> rejected = response.rejectedBy().stream().flatMap(it -> it.names().stream())
                 .map(OwnNames::withoutProfile).collect(Collectors.toSet());
-        return all.stream().filter(it -> !confirmed.contains(it.text("name")))
-                .map(it -> rejected.contains(OwnNames.withoutProfile(it.text("name"))) ? it.with("hasFailed", true) : it)
-                .map(it -> isMade ? it.with("needsTrial", null).with("needsApproval", null) : it).toList();
+        return all.stream().filter(it -> !confirmed.contains(it.name()))
+                .map(it -> it.with(isMade, rejected.contains(OwnNames.withoutProfile(it.name())))).toList();
     }
 
-    private String summary(Json response) {
+    private String summary(WriteResponse response) {
         int count = changes(response).size();
         long shared = changes(response).stream().filter(this::isShared).count();
         String changes = ValueFormat.count(count, "change")
                 + (shared == 0 ? "" : ", " + (shared == count ? "" : shared + " of them ") + BY_ALL);
         String kept = keptSecrets(response);
-        if (response.has("dryRun")) {
-            return "Dry run: " + changes + "." + kept
-                    + (response.has("needsApproval") ? " A second person must approve this." : "");
-        } else if (response.has("proposal")) {
-            String proposal = response.at("proposal").text("revision");
+        if (response.isDryRun()) {
+            return "Dry run: " + changes + "." + kept + (response.needsApproval() ? " A second person must approve this." : "");
+        } else if (response.proposal() != null) {
+            long proposal = response.proposal().revision();
             return "Proposal " + proposal + ": " + changes + "." + kept
-                    + (response.has("replacedProposal")
-                            ? " It replaces your proposal " + response.text("replacedProposal") + "."
-                            : "")
+                    + (response.replacedProposal() == null ? ""
+                            : " It replaces your proposal " + response.replacedProposal() + ".")
                     + " Nothing changes until a second person runs: raft-config approve " + proposal;
         }
         // The response to a repeated request may lack the changes.
-        boolean isKnown = response.has("name") || response.has("changes");
-        return "Revision " + response.text("revision") + (isKnown ? ": " + changes + "." : ".") + kept;
+        boolean isKnown = response.single() != null || response.listed() != null;
+        return "Revision " + response.revision() + (isKnown ? ": " + changes + "." : ".") + kept;
     }
 
     /** The store never compares a secret, so "no changes" alone would hide that the file may have a new password. */
-    private String keptSecrets(Json response) {
-        List<String> names = OwnNames.shorten(response, application).texts("keptSecrets");
+    private String keptSecrets(WriteResponse response) {
+        List<String> names = response.notes().keptSecrets();
         if (names.isEmpty()) {
             return "";
         }
         boolean isOne = names.size() == 1;
-        return (isOne ? " The value for the stored secret " + names.get(0)
-                : " The values for " + names.size() + " stored secrets")
-                + (response.has("dryRun") ? " would not be" : isOne ? " was not" : " were not") + " applied. To write "
-                + (isOne ? "it, use set " + names.get(0) : "one, use set NAME") + " --secret"
+        String first = application == null ? names.getFirst() : OwnNames.shorten(names.getFirst(), application);
+        return (isOne ? " The value for the stored secret " + first : " The values for " + names.size() + " stored secrets")
+                + (response.isDryRun() ? " would not be" : isOne ? " was not" : " were not") + " applied. To write "
+                + (isOne ? "it, use set " + first : "one, use set NAME") + " --secret"
                 + (application == null ? "" : " --app " + application) + ".";
     }
 }

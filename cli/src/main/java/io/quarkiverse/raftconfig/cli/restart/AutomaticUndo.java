@@ -4,14 +4,20 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.api.applications.FailedStartsView;
+import io.quarkiverse.raftconfig.api.applications.RestartView;
+import io.quarkiverse.raftconfig.api.writes.WriteRequests;
 import io.quarkiverse.raftconfig.cli.client.CommandFailure;
 import io.quarkiverse.raftconfig.cli.client.ExitCode;
 import io.quarkiverse.raftconfig.cli.client.Json;
+import io.quarkiverse.raftconfig.cli.client.Received;
 import io.quarkiverse.raftconfig.cli.client.Request;
 import io.quarkiverse.raftconfig.cli.report.FailedStartsReport;
+import io.quarkiverse.raftconfig.cli.report.WriteResponse;
 
 /**
  * Undoes a write whose value has stopped the first start, or says why it stays. It is an ordinary undo with the rights of the
@@ -41,43 +47,48 @@ final class AutomaticUndo {
         this.owner = application != null && conditions.isOwnedBy(application) ? application : null;
     }
 
-    /** @param json the field {@code undo} of the output */
-    private record Undo(Json json, List<String> lines) {
+    /**
+     * @param json the field {@code undo} of the output
+     * @param revision that has undone the write; null if there is none
+     */
+    private record Undo(Json json, List<String> lines, @Nullable Long revision) {
     }
 
-    /** @param result the last response of a restart that has not completed */
-    RestartOutcome after(Json result) {
+    /** @param last response of a restart that has not completed */
+    RestartOutcome after(Received<RestartView> last) {
+        RestartView result = last.value();
         Optional<String> obstacle = obstacle(result);
         Undo undo = obstacle.isPresent() ? notMade(result, obstacle.get()) : undo(result);
-        boolean isOnlySuspect = result.isTrue("firstStartFailed") && conditions.hasChangedValues()
+        boolean isOnlySuspect = result.firstStartFailed() && conditions.hasChangedValues()
                 && conditions.otherCause().isEmpty();
-        Json failedStart = result.at("failedStart");
+        FailedStartsView failedStart = result.failedStart();
         List<String> lines = new ArrayList<>(steps.explain(result));
         lines.addAll(isOnlySuspect ? FailedStartsReport.cause(failedStart)
                 : FailedStartsReport.withRemedies(failedStart, context.commands().store()));
-        if (!failedStart.isMissing() && !failedStart.has("lastGood") && !conditions.waitingNames().isEmpty()) {
+        if (failedStart != null && failedStart.lastGood() == null && !conditions.waitingNames().isEmpty()) {
             // Without a good start to compare with, the store names no suspects.
             lines.add("  It was restarted for " + String.join(", ", conditions.waitingNames()) + ".");
         }
         lines.addAll(undo.lines);
-        if (undo.json.text("state").equals("undone") && result.has("brokenInstance")) {
+        if (undo.revision != null && result.brokenInstance() != null) {
             // The second restart takes minutes, and the user may interrupt it.
             context.terminal().note(lines);
-            Json again = steps.completeFor(undo.json.at("response").at("revision"));
-            return RestartOutcome.failed(result.with("undo", undo.json.with("restart", again)), describe(result, again));
+            Received<RestartView> again = steps.completeFor(undo.revision);
+            return RestartOutcome.failed(last.json().with("undo", undo.json.with("restart", again.json())),
+                    describe(result, again.value()));
         }
-        return RestartOutcome.failed(result.with("undo", undo.json), lines);
+        return RestartOutcome.failed(last.json().with("undo", undo.json), lines);
     }
 
-    private Optional<String> obstacle(Json result) {
+    private Optional<String> obstacle(RestartView result) {
         if (!conditions.hasChangedValues()) {
             return Optional.of("the write has changed no value");
-        } else if (result.text("state").equals("unknown")) {
+        } else if (result.state().equals("unknown")) {
             return Optional.of("the result of the restart is not known");
-        } else if (!result.text("state").equals("failed")) {
+        } else if (!result.state().equals("failed")) {
             return Optional.of("no instance has reported a failed start");
-        } else if (!result.isTrue("firstStartFailed")) {
-            List<String> untried = result.texts("untriedNames");
+        } else if (!result.firstStartFailed()) {
+            List<String> untried = result.untriedNames();
             return Optional.of("the failed start may have another cause" + (untried.isEmpty() ? ""
                     : ": no running instance has started with the present value of " + String.join(", ", untried)));
         } else if (!isAllowed) {
@@ -86,41 +97,43 @@ final class AutomaticUndo {
         return conditions.otherCause().or(conditions::harm);
     }
 
-    private Undo notMade(Json result, String reason) {
+    private Undo notMade(RestartView result, String reason) {
         Json json = Json.EMPTY.with("state", "not-made").with("reason", reason);
         if (!conditions.hasChangedValues()) {
-            return new Undo(json, List.of());
+            return new Undo(json, List.of(), null);
         }
-        return offering(json, SUSPICIOUS.contains(result.text("state")) ? notUndone(reason + ".")
+        return offering(json, SUSPICIOUS.contains(result.state()) ? notUndone(reason + ".")
                 : "The command has not undone revision " + revision + ".");
     }
 
-    private Undo undo(Json result) {
-        Json response;
+    private Undo undo(RestartView result) {
+        WriteResponse response;
         try {
-            response = context.store().sendDespiteOutage(request()).json();
+            response = WriteResponse.of(context.store().sendDespiteOutage(request()).json());
         } catch (CommandFailure failure) {
             return failed(failure);
         }
-        if (response.has("proposal")) {
-            return offering(Json.EMPTY.with("state", "proposed").with("response", response),
+        if (response.proposal() != null) {
+            return offering(Json.EMPTY.with("state", "proposed").with("response", response.json()),
                     "Revision " + revision + " is not undone yet, because a second person must approve the undo: "
-                            + context.commands().approve(response.at("proposal").text("revision")));
+                            + context.commands().approve(String.valueOf(response.proposal().revision())));
         }
-        return new Undo(Json.EMPTY.with("state", "undone").with("response", response), List.of("Revision "
-                + response.text("revision") + " has undone revision " + revision + ". " + recovery(result)));
+        return new Undo(Json.EMPTY.with("state", "undone").with("response", response.json()),
+                List.of("Revision " + response.revision() + " has undone revision " + revision + ". " + recovery(result)),
+                response.revision());
     }
 
     /** A supervisor only starts an instance that has ended. One that still runs needs another restart. */
-    private static String recovery(Json result) {
-        return result.has("brokenInstance") ? result.text("brokenInstance") + " still runs, so it is restarted again."
-                : result.at("failedStart").list("starts").stream().map(it -> it.text("node")).findFirst()
+    private static String recovery(RestartView result) {
+        return result.brokenInstance() != null ? result.brokenInstance() + " still runs, so it is restarted again."
+                : Stream.ofNullable(result.failedStart()).flatMap(it -> it.starts().stream()).map(FailedStartsView.Start::node)
+                        .findFirst()
                         .orElse("The instance") + " comes back by itself, with the earlier values.";
     }
 
-    private List<String> describe(Json result, Json again) {
+    private List<String> describe(RestartView result, RestartView again) {
         return List.of(RestartSteps.isDone(again) ? "All instances use the earlier values."
-                : result.text("brokenInstance") + " may still run with the undone values. "
+                : result.brokenInstance() + " may still run with the undone values. "
                         + String.join(" ", steps.explain(again)));
     }
 
@@ -129,7 +142,7 @@ final class AutomaticUndo {
      */
     private Request request() {
         return new Request("POST", "undos").with("application", owner).with("comment", "The first start has failed")
-                .idempotent().body(Json.EMPTY.with("revision", Long.valueOf(revision)));
+                .idempotent().body(new WriteRequests.Undo(null, null, Long.parseLong(revision)));
     }
 
     private Undo failed(CommandFailure failure) {
@@ -152,6 +165,6 @@ final class AutomaticUndo {
         if (!conditions.isInHistory()) {
             lines.add("The revision could not be read. If the history no longer has it, set the earlier values instead.");
         }
-        return new Undo(json.with("command", command), lines);
+        return new Undo(json.with("command", command), lines, null);
     }
 }

@@ -7,7 +7,9 @@ import java.util.function.Consumer;
 
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.api.applications.RestartView;
 import io.quarkiverse.raftconfig.cli.client.Json;
+import io.quarkiverse.raftconfig.cli.client.Received;
 import io.quarkiverse.raftconfig.cli.client.Request;
 import io.quarkiverse.raftconfig.cli.client.StoreClient;
 import io.quarkiverse.raftconfig.cli.report.FailedStartsReport;
@@ -30,20 +32,20 @@ public final class RequestedRestart {
 
     public RestartOutcome run() {
         StoreClient store = context.store();
-        RunningApplications running = new RunningApplications(store.status(),
+        RunningApplications running = RunningApplications.of(store.status().value().application(),
                 store.tryToRead(Request.get("applications").withoutTimeout()));
         List<String> waiting = running.waiting();
         if (context.application() != null) {
             return restart(context.application(), running);
         } else if (waiting.size() == 1) {
-            return restart(waiting.get(0), running);
+            return restart(waiting.getFirst(), running);
         } else if (waiting.size() > 1) {
             return several(waiting);
         } else if (running.isEmbeddedIn(running.own())) {
             return restart(running.own(), running);
         } else if (!running.failing().isEmpty()) {
             // Its instances are not counted, so they don't wait. The store reports the failure.
-            return restart(running.failing().get(0), running);
+            return restart(running.failing().getFirst(), running);
         } else if (!running.isComplete()) {
             return RestartOutcome.ofUnknownApplications(context);
         }
@@ -63,37 +65,39 @@ public final class RequestedRestart {
 
     private RestartOutcome restart(String application, RunningApplications running) {
         RestartSteps steps = new RestartSteps(context, application, running);
-        Json preview = steps.firstPreview();
-        show(preview);
-        if (RestartSteps.isRunning(preview)) {
+        Received<RestartView> preview = steps.firstPreview();
+        show(preview.value());
+        if (RestartSteps.isRunning(preview.value())) {
             if (isDryRun) {
-                return success(preview.only(it -> !it.equals("next")));
+                return success(RestartSteps.withoutNext(preview).json());
             } else if (confirmation != null) {
-                confirmation.accept("Restart " + RestartReport.subject(preview) + " in " + context.store().title() + "?");
+                confirmation
+                        .accept("Restart " + RestartReport.subject(preview.value()) + " in " + context.store().title() + "?");
                 // The deadline began with the preview, and the user may have taken long.
-                preview = steps.preview(preview.at("revision"));
+                preview = steps.preview(preview.value().revision());
             }
             context.show("");
         }
-        Json result = steps.complete(preview);
+        Received<RestartView> last = steps.complete(preview);
+        RestartView result = last.value();
         if (RestartSteps.isDone(result)) {
-            return success(result);
+            return success(last.json());
         }
         List<String> lines = new ArrayList<>(steps.explain(result));
-        lines.addAll(FailedStartsReport.withRemedies(result.at("failedStart"), context.commands().store()));
-        if (result.has("brokenInstance")) {
-            lines.add(result.text("brokenInstance") + " still runs with these values. Undo or correct them, and then run: "
+        lines.addAll(FailedStartsReport.withRemedies(result.failedStart(), context.commands().store()));
+        if (result.brokenInstance() != null) {
+            lines.add(result.brokenInstance() + " still runs with these values. Undo or correct them, and then run: "
                     + context.restartCommand(running.option(application)));
         }
-        return RestartOutcome.failed(result, lines);
+        return RestartOutcome.failed(last.json(), lines);
     }
 
-    private void show(Json preview) {
-        if (!RestartSteps.isDone(preview) && !preview.list("instances").isEmpty()) {
+    private void show(RestartView preview) {
+        if (!RestartSteps.isDone(preview) && !preview.instances().isEmpty()) {
             context.show(RestartReport.preview(preview));
         }
-        if (preview.isTrue("waiting")) {
-            context.show(preview.text("detail"));
+        if (preview.waiting()) {
+            context.show(preview.detail());
         }
         List<String> wayBack = RestartReport.wayBack(preview, null);
         if (RestartSteps.canBegin(preview) && !wayBack.isEmpty()) {

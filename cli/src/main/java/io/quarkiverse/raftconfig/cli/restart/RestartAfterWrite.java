@@ -5,9 +5,11 @@ import java.util.Set;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.cli.client.Json;
+import io.quarkiverse.raftconfig.api.applications.RestartView;
+import io.quarkiverse.raftconfig.cli.client.Received;
 import io.quarkiverse.raftconfig.cli.report.RestartReport;
 import io.quarkiverse.raftconfig.cli.report.RunningApplications;
+import io.quarkiverse.raftconfig.cli.report.WriteResponse;
 import io.quarkiverse.raftconfig.cli.report.WrittenChanges;
 
 /** What {@code --restart} does after a write: it finds the one application that needs a restart, and restarts that. */
@@ -22,7 +24,7 @@ public final class RestartAfterWrite {
      * @param before read before the write
      * @param mayBeUndone false for a kind of write that is never undone unasked
      */
-    public RestartAfterWrite(RestartContext context, RunningApplications before, Json response, boolean mayBeUndone) {
+    public RestartAfterWrite(RestartContext context, RunningApplications before, WriteResponse response, boolean mayBeUndone) {
         this.context = context;
         this.before = before;
         this.written = new WrittenChanges(response);
@@ -31,7 +33,7 @@ public final class RestartAfterWrite {
 
     public RestartOutcome run() {
         String later = context.restartCommand(context.application());
-        if (written.response().has("proposal")) {
+        if (written.response().proposal() != null) {
             return none("Nothing was restarted. After the approval, run: " + later);
         } else if (written.isOnlyPlanned()) {
             return none("Nothing was restarted. When the planned change is made, run: " + later);
@@ -78,29 +80,29 @@ public final class RestartAfterWrite {
     }
 
     private RestartOutcome restartOneOf(List<String> applications) {
-        return applications.size() == 1 ? restart(applications.get(0)) : RestartOutcome.ofSeveral(applications, context);
+        return applications.size() == 1 ? restart(applications.getFirst()) : RestartOutcome.ofSeveral(applications, context);
     }
 
     private RestartOutcome restart(String application) {
         RestartSteps steps = new RestartSteps(context, application, before);
-        Json preview = steps.preview(written.response().at("revision"));
-        if (RestartSteps.canBegin(preview)) {
-            context.show(RestartReport.wayBack(preview, goodRevision(application)));
+        Received<RestartView> preview = steps.preview(written.response().revision());
+        if (RestartSteps.canBegin(preview.value())) {
+            context.show(RestartReport.wayBack(preview.value(), goodRevision(application)));
         }
-        Json result = steps.complete(preview);
-        if (!RestartSteps.isDone(result)) {
+        Received<RestartView> result = steps.complete(preview);
+        if (!RestartSteps.isDone(result.value())) {
             UndoConditions conditions = new UndoConditions(context.store(), written, application, before, steps.names());
             return new AutomaticUndo(context, steps, conditions, mayBeUndone).after(result);
         }
         written.end().ifPresent(it -> context.show("The end of the value at " + it + " needs another restart. Then run: "
                 + context.restartCommand(before.option(application))));
-        return new RestartOutcome(result, List.of(),
+        return new RestartOutcome(result.json(), List.of(),
                 Set.copyOf(application.equals(before.own()) ? List.of(application, "") : List.of(application)));
     }
 
     /** The revision before the write, if the instances are known to have run with it. */
     private @Nullable Long goodRevision(String application) {
         boolean isKnown = before.isComplete() && !before.waiting().contains(application) && !written.made().isEmpty();
-        return isKnown ? written.response().number("revision", 1) - 1 : null;
+        return isKnown ? written.response().revision() - 1 : null;
     }
 }

@@ -5,9 +5,15 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.api.applications.RestartRequest;
+import io.quarkiverse.raftconfig.api.applications.RestartView;
+import io.quarkiverse.raftconfig.api.problems.ProblemView;
 import io.quarkiverse.raftconfig.cli.client.CommandFailure;
 import io.quarkiverse.raftconfig.cli.client.ExitCode;
 import io.quarkiverse.raftconfig.cli.client.Json;
+import io.quarkiverse.raftconfig.cli.client.Received;
 import io.quarkiverse.raftconfig.cli.client.Request;
 import io.quarkiverse.raftconfig.cli.client.Response;
 import io.quarkiverse.raftconfig.cli.report.RestartReport;
@@ -40,26 +46,22 @@ final class RestartSteps {
         this.last = Json.EMPTY.with("application", application.isEmpty() ? "the application" : application);
     }
 
-    static boolean isRunning(Json response) {
-        return response.text("state").equals("running") && response.has("next");
+    static boolean isRunning(RestartView response) {
+        return response.state().equals("running") && response.next() != null;
     }
 
-    static boolean isDone(Json response) {
-        return response.text("state").equals("done");
+    static boolean isDone(RestartView response) {
+        return response.state().equals("done");
     }
 
     /** Whether the user may go on with this preview, or may do so with {@code --accept downtime}. */
-    static boolean canBegin(Json preview) {
-        return isRunning(preview) || preview.text("state").equals("needs-downtime");
+    static boolean canBegin(RestartView preview) {
+        return isRunning(preview) || preview.state().equals("needs-downtime");
     }
 
-    /**
-     * Changes nothing.
-     *
-     * @param revision missing for the current one
-     */
-    Json preview(Json revision) {
-        return send("revision", revision);
+    /** Changes nothing. */
+    Received<RestartView> preview(long revision) {
+        return send(revision, null);
     }
 
     /**
@@ -67,11 +69,11 @@ final class RestartSteps {
      *
      * @throws CommandFailure if the store is not available
      */
-    Json firstPreview() {
+    Received<RestartView> firstPreview() {
         long deadline = System.nanoTime() + context.store().timeout().toNanos();
         while (true) {
             try {
-                return noted(context.store().sendOnce(request("revision", Json.MISSING)).json());
+                return noted(context.store().sendOnce(request(null, null)));
             } catch (CommandFailure failure) {
                 if (failure.exitCode() != ExitCode.NOT_REACHABLE) {
                     return rejected(failure);
@@ -83,37 +85,42 @@ final class RestartSteps {
         }
     }
 
-    private Json noted(Json response) {
-        last = response;
-        names.addAll(response.texts("names"));
-        return response;
+    private Received<RestartView> noted(Response response) {
+        Received<RestartView> step = response.received(RestartView.class);
+        last = step.json();
+        names.addAll(step.value().names());
+        return step;
     }
 
-    private Json rejected(CommandFailure failure) {
-        return ended("rejected", reason(failure)).with("problem", failure.problem());
+    private Received<RestartView> rejected(CommandFailure failure) {
+        return new Received<>(ended("rejected", reason(failure)).with("problem", failure.problem()), RestartView.class);
     }
 
     /** Returns the last response, without {@code next}. */
-    Json complete(Json preview) {
-        Json response = preview;
-        if (isRunning(response)) {
-            context.show("Restarting " + RestartReport.subject(response) + ":");
+    Received<RestartView> complete(Received<RestartView> preview) {
+        Received<RestartView> response = preview;
+        if (isRunning(response.value())) {
+            context.show("Restarting " + RestartReport.subject(response.value()) + ":");
         }
-        while (isRunning(response)) {
-            Json earlier = response;
-            response = send("next", earlier.at("next"));
-            context.show(RestartReport.returned(response));
-            explainLongWait(earlier, response);
+        while (isRunning(response.value())) {
+            RestartView earlier = response.value();
+            response = send(null, earlier.next());
+            context.show(RestartReport.returned(response.value()));
+            explainLongWait(earlier, response.value());
         }
-        if (isDone(response)) {
-            context.show(RestartReport.done(response));
-            context.show(RestartReport.partlyKnown(response));
+        if (isDone(response.value())) {
+            context.show(RestartReport.done(response.value()));
+            context.show(RestartReport.partlyKnown(response.value()));
         }
-        return response.only(it -> !it.equals("next"));
+        return withoutNext(response);
+    }
+
+    static Received<RestartView> withoutNext(Received<RestartView> step) {
+        return new Received<>(step.json().only(it -> !it.equals("next")), RestartView.class);
     }
 
     /** Restarts for {@code revision}, and returns the last response. */
-    Json completeFor(Json revision) {
+    Received<RestartView> completeFor(long revision) {
         return complete(preview(revision));
     }
 
@@ -123,35 +130,35 @@ final class RestartSteps {
     }
 
     /** Why {@code result} is not a success, and how to go on. */
-    List<String> explain(Json result) {
+    List<String> explain(RestartView result) {
         String option = running.option(application);
-        boolean lacksConsent = result.text("state").equals("needs-downtime");
+        boolean lacksConsent = result.state().equals("needs-downtime");
         return RestartReport.stopped(result,
                 lacksConsent ? context.commands().restart(option) : context.restartCommand(option));
     }
 
-    private void explainLongWait(Json earlier, Json response) {
-        stepsWithSameDetail = earlier.text("detail").equals(response.text("detail")) ? stepsWithSameDetail + 1 : 0;
-        if (stepsWithSameDetail == SILENT_STEPS_MAX && response.has("detail")) {
-            context.terminal().note("  " + response.text("detail"));
+    private void explainLongWait(RestartView earlier, RestartView response) {
+        stepsWithSameDetail = earlier.detail().equals(response.detail()) ? stepsWithSameDetail + 1 : 0;
+        if (stepsWithSameDetail == SILENT_STEPS_MAX && !response.detail().isEmpty()) {
+            context.terminal().note("  " + response.detail());
         }
     }
 
-    private Json send(String field, Json value) {
+    private Received<RestartView> send(@Nullable Long revision, @Nullable String next) {
         long deadline = System.nanoTime() + context.settings().timeoutNanos();
-        Request request = request(field, value);
+        Request request = request(revision, next);
         while (true) {
             try {
-                return noted(context.store().sendOnce(request).json());
+                return noted(context.store().sendOnce(request));
             } catch (CommandFailure failure) {
                 // After the preview, a 404 means that the only instance is down.
                 boolean isTemporary = failure.exitCode() == ExitCode.NOT_REACHABLE
-                        || (failure.is("not-found") && field.equals("next"));
+                        || (failure.is("not-found") && next != null);
                 if (!isTemporary) {
                     return rejected(failure);
                 } else if (System.nanoTime() - deadline > 0) {
-                    return ended("unknown",
-                            "The store was not available for " + context.settings().timeout() + ": " + reason(failure));
+                    String detail = "The store was not available for " + context.settings().timeout() + ": " + reason(failure);
+                    return new Received<>(ended("unknown", detail), RestartView.class);
                 }
             }
             noteOutage();
@@ -159,12 +166,10 @@ final class RestartSteps {
         }
     }
 
-    private Request request(String field, Json value) {
-        Json body = Json.EMPTY.with("acceptDowntime", context.settings().acceptsDowntime())
-                .with("deadline", context.settings().timeout());
+    private Request request(@Nullable Long revision, @Nullable String next) {
         boolean needsName = !application.isEmpty() && !running.isEmbeddedIn(application);
         return new Request("POST", "restarts").withoutTimeout().with("application", needsName ? application : null)
-                .body(value.isMissing() ? body : body.with(field, value));
+                .body(new RestartRequest(context.settings().acceptsDowntime(), context.settings().timeout(), next, revision));
     }
 
     private void noteOutage() {
@@ -183,7 +188,7 @@ final class RestartSteps {
     /** Ends with a full stop. */
     static String reason(CommandFailure failure) {
         String reason = failure.problem().isMissing() ? String.join(" ", failure.lines())
-                : Response.messageOf(failure.problem());
+                : Response.messageOf(failure.problem().as(ProblemView.class));
         return reason.endsWith(".") ? reason : reason + ".";
     }
 }

@@ -6,10 +6,12 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import io.quarkiverse.raftconfig.api.properties.RevisionView;
+import io.quarkiverse.raftconfig.api.writes.OutcomeView;
 import io.quarkiverse.raftconfig.cli.client.CommandFailure;
-import io.quarkiverse.raftconfig.cli.client.Json;
 import io.quarkiverse.raftconfig.cli.client.Request;
 import io.quarkiverse.raftconfig.cli.client.StoreClient;
+import io.quarkiverse.raftconfig.cli.report.Change;
 import io.quarkiverse.raftconfig.cli.report.OwnNames;
 import io.quarkiverse.raftconfig.cli.report.RunningApplications;
 import io.quarkiverse.raftconfig.cli.report.WrittenChanges;
@@ -28,7 +30,7 @@ final class UndoConditions {
     private final RunningApplications before;
     private final Set<String> waitingNames;
     /** The changes as the history has them. Only these show that a removed or overwritten value was a secret. */
-    private final List<Json> recorded;
+    private final List<Change> recorded;
 
     /** @param waitingNames the properties for which an instance has waited during the restart, without profiles */
     UndoConditions(StoreClient store, WrittenChanges written, String application, RunningApplications before,
@@ -41,16 +43,17 @@ final class UndoConditions {
     }
 
     /** Empty if the revision can't be read. */
-    private static List<Json> readChanges(StoreClient store, String revision) {
+    private static List<Change> readChanges(StoreClient store, String revision) {
         try {
-            return store.sendDespiteOutage(Request.get("revisions", revision)).json().list("changes");
+            return store.sendDespiteOutage(Request.get("revisions", revision)).as(RevisionView.class).changes().stream()
+                    .map(Change::of).toList();
         } catch (CommandFailure failure) {
             return List.of();
         }
     }
 
     String revision() {
-        return written.response().text("revision");
+        return String.valueOf(written.response().revision());
     }
 
     Set<String> waitingNames() {
@@ -60,7 +63,7 @@ final class UndoConditions {
     /** If not, the revision may be that of somebody else, and its undo would not help. */
     boolean hasChangedValues() {
         boolean hasSameValues = !recorded.isEmpty() && recorded.stream()
-                .allMatch(it -> it.has("old") && it.has("value") && it.text("old").equals(it.text("value")));
+                .allMatch(it -> it.old() != null && it.old().equals(it.value()));
         return !written.made().isEmpty() && !hasSameValues;
     }
 
@@ -92,33 +95,34 @@ final class UndoConditions {
     /** The old secret may have been withdrawn. */
     private Optional<String> secret() {
         Optional<String> secret = Stream.concat(written.made().stream(), recorded.stream())
-                .filter(it -> it.has("masked") || it.has("oldMasked") || it.has("revealed")).findFirst()
-                .map(it -> OwnNames.withoutProfile(it.text("name")) + " is or was a secret");
-        Set<String> known = recorded.stream().map(it -> it.text("name")).collect(Collectors.toSet());
+                .filter(it -> it.masked() || it.oldMasked() || it.revealed()).findFirst()
+                .map(it -> OwnNames.withoutProfile(it.name()) + " is or was a secret");
+        Set<String> known = recorded.stream().map(it -> it.name()).collect(Collectors.toSet());
         return secret.isPresent() || names().allMatch(known::contains) ? secret
                 : Optional.of("it is not known whether it has changed a secret");
     }
 
     private Optional<String> otherUsers() {
-        boolean hasSilentUser = Stream.of("unchecked", "partlyChecked").flatMap(it -> written.response().texts(it).stream())
+        OutcomeView.Checks checks = written.response().outcome().checks();
+        boolean hasSilentUser = Stream.concat(checks.unchecked().stream(), checks.partlyChecked().stream())
                 .anyMatch(it -> !it.equals(application));
         if (hasSilentUser) {
             return Optional.of("other applications use or may use its values");
         }
         return written.made().stream().filter(this::mayHaveOtherUsers).findFirst()
-                .map(it -> "other applications use or may use " + it.text("name"));
+                .map(it -> "other applications use or may use " + it.name());
     }
 
-    private boolean mayHaveOtherUsers(Json change) {
-        if (change.list("usedBy").stream().anyMatch(it -> !it.text("application").equals(application))) {
+    private boolean mayHaveOtherUsers(Change change) {
+        if (change.usedBy().stream().anyMatch(it -> !it.application().equals(application))) {
             return true;
         }
         // Once another application follows an embedded store, its names are as shared as those of any other store.
         boolean isOnlyApplication = before.option(application) == null;
-        return !isOnlyApplication && !change.text("name").startsWith("%" + application + ".");
+        return !isOnlyApplication && !change.name().startsWith("%" + application + ".");
     }
 
     private Stream<String> names() {
-        return written.made().stream().map(it -> it.text("name"));
+        return written.made().stream().map(it -> it.name());
     }
 }

@@ -12,7 +12,6 @@ import jakarta.ws.rs.PUT;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.Response.ResponseBuilder;
 import jakarta.ws.rs.core.UriInfo;
 
 import org.jspecify.annotations.Nullable;
@@ -185,7 +184,7 @@ public class ApiResource {
 
     /** Makes a dry run, so that the classes for the first write are loaded. */
     public Uni<Response> rehearse() {
-        return Uni.createFrom().deferred(writes::rehearse).map(ResponseBuilder::build);
+        return Uni.createFrom().deferred(writes::rehearse).map(it -> Responses.encoded(it.build()));
     }
 
     @GET
@@ -321,7 +320,7 @@ public class ApiResource {
     @Access(right = Right.WRITE, body = BodyLimit.IMPORT)
     public Uni<Response> importFile(UriInfo uri, HttpHeaders headers, RoutingContext context, byte @Nullable [] sent) {
         return runner.respond(callOf(uri, headers, context, sent), call -> files.importFile(embedded.checkedImport(call)),
-                ImportTextReport::ifWanted);
+                ImportTextReport::asWanted);
     }
 
     @GET

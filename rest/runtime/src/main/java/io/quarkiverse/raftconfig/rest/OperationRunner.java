@@ -1,6 +1,5 @@
 package io.quarkiverse.raftconfig.rest;
 
-import java.util.function.BiFunction;
 import java.util.function.Function;
 
 import jakarta.ws.rs.core.Response;
@@ -46,12 +45,17 @@ final class OperationRunner {
      * has tried its values and sent events, the response is the last one.
      */
     Uni<Response> respond(ApiCall call, Function<ApiCall, Uni<ResponseBuilder>> operation) {
-        return respond(call, operation, (same, response) -> response);
+        return respond(call, operation, (_, response, body) -> Responses.withBody(response, body));
     }
 
-    /** @param convert changes the form of the response, whether the operation has succeeded or not */
-    Uni<Response> respond(ApiCall call, Function<ApiCall, Uni<ResponseBuilder>> operation,
-            BiFunction<ApiCall, Response, Response> convert) {
+    /** Gives a response its body, in the form that the client wants. */
+    @FunctionalInterface
+    interface Encoder {
+        Response encode(ApiCall call, Response response, Record body);
+    }
+
+    /** @param encoder gets a problem, and the response of an operation whose entity is still a record */
+    Uni<Response> respond(ApiCall call, Function<ApiCall, Uni<ResponseBuilder>> operation, Encoder encoder) {
         boolean isStranger = !Caller.of(call).rights().have(Right.READ);
         MemoryClaim memory = call.memory();
         FirstRestFilter.releaseBody(call.context());
@@ -61,11 +65,14 @@ final class OperationRunner {
         }));
         return memory.keptDuring(onEventLoop(result)
                 .map(it -> isStranger ? Responses.withoutHeaders(it) : responses.withHeaders(it))
+                .map(it -> it.getEntity() instanceof Record body ? encoder.encode(call, it, body) : it)
                 .onFailure().recoverWithItem(failure -> {
                     Problem problem = problemOf(failure);
-                    return isStranger ? Responses.withoutHeaders(problem.response()) : responses.of(problem);
+                    return encoder.encode(call,
+                            isStranger ? Responses.withoutHeaders(problem.response()) : responses.of(problem),
+                            problem.view());
                 })
-                .flatMap(response -> TrialReport.finish(call.context(), convert.apply(call, response)))
+                .flatMap(response -> TrialReport.finish(call.context(), response))
                 .flatMap(response -> sender.sendIfLarge(call.context(), response)));
     }
 

@@ -56,7 +56,8 @@ public final class BlockingFiltersProcessor {
             transformers.produce(new AnnotationsTransformerBuildItem(AnnotationTransformation.forClasses()
                     .whenClass(ApiResource.class).transform(resource -> resource.add(Blocking.class))));
             // Such a filter needs the event loop, and only Quarkus REST knows when the last of them has run.
-            if (index.getAnnotations(FILTER_ANNOTATIONS.getFirst()).stream().noneMatch(BlockingFiltersProcessor::needsEventLoop)) {
+            if (index.getAnnotations(FILTER_ANNOTATIONS.getFirst()).stream()
+                    .noneMatch(BlockingFiltersProcessor::needsEventLoop)) {
                 ownWorkers.produce(new FiltersOnOwnWorkers());
             }
         }

@@ -19,6 +19,41 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 
+import io.quarkiverse.raftconfig.api.CallerView;
+import io.quarkiverse.raftconfig.api.Page;
+import io.quarkiverse.raftconfig.api.RemovedView;
+import io.quarkiverse.raftconfig.api.applications.ApplicationProperties;
+import io.quarkiverse.raftconfig.api.applications.ApplicationsView;
+import io.quarkiverse.raftconfig.api.applications.CreatedToken;
+import io.quarkiverse.raftconfig.api.applications.EffectivePage;
+import io.quarkiverse.raftconfig.api.applications.InstancesView;
+import io.quarkiverse.raftconfig.api.applications.RestartRequest;
+import io.quarkiverse.raftconfig.api.applications.RestartView;
+import io.quarkiverse.raftconfig.api.applications.SchemaView;
+import io.quarkiverse.raftconfig.api.applications.StandaloneFileView;
+import io.quarkiverse.raftconfig.api.applications.TokenList;
+import io.quarkiverse.raftconfig.api.applications.TokenRequest;
+import io.quarkiverse.raftconfig.api.cluster.ClusterRequests;
+import io.quarkiverse.raftconfig.api.cluster.ClusterResults;
+import io.quarkiverse.raftconfig.api.cluster.MembersView;
+import io.quarkiverse.raftconfig.api.cluster.StatusView;
+import io.quarkiverse.raftconfig.api.json.JsonRecords;
+import io.quarkiverse.raftconfig.api.problems.ProblemView;
+import io.quarkiverse.raftconfig.api.properties.ChangeView;
+import io.quarkiverse.raftconfig.api.properties.DiffView;
+import io.quarkiverse.raftconfig.api.properties.PlanList;
+import io.quarkiverse.raftconfig.api.properties.PropertyHistory;
+import io.quarkiverse.raftconfig.api.properties.PropertyPage;
+import io.quarkiverse.raftconfig.api.properties.ProposalList;
+import io.quarkiverse.raftconfig.api.properties.RevisionPage;
+import io.quarkiverse.raftconfig.api.webhooks.WebhookRequest;
+import io.quarkiverse.raftconfig.api.webhooks.WebhookResults;
+import io.quarkiverse.raftconfig.api.writes.CancelledPlan;
+import io.quarkiverse.raftconfig.api.writes.RemovedProposal;
+import io.quarkiverse.raftconfig.api.writes.ResultView;
+import io.quarkiverse.raftconfig.api.writes.WriteRequests;
+import io.quarkiverse.raftconfig.api.writes.WriteResults;
+import io.quarkiverse.raftconfig.api.writes.WriteView;
 import io.quarkiverse.raftconfig.rest.ApiOperations;
 import io.quarkiverse.raftconfig.rest.GreetingResource;
 import io.quarkus.builder.Version;
@@ -39,7 +74,8 @@ class OpenApiTest {
     @RegisterExtension
     static final QuarkusUnitTest APPLICATION = new QuarkusUnitTest()
             .setForcedDependencies(List.of(Dependency.of("io.quarkus", "quarkus-smallrye-openapi", Version.getVersion())))
-            .withApplicationRoot(jar -> jar.addClasses(GreetingResource.class, ApiOperations.class, Documented.class))
+            .withApplicationRoot(jar -> jar.addClasses(GreetingResource.class, ApiOperations.class, Documented.class,
+                    DocumentedRecords.class))
             .overrideConfigKey("quarkus.raft-config.rest.openapi", "true")
             .overrideConfigKey("quarkus.http.root-path", ROOT)
             .overrideConfigKey("quarkus.rest.path", "/rest")
@@ -129,6 +165,116 @@ class OpenApiTest {
             Response given = answer.getValue();
             documented.assertKnows(ROOT + API + operation[1], operation[0], given.statusCode(),
                     given.contentType().replaceAll(";.*", ""), json.readTree(given.asByteArray()));
+        }
+    }
+
+    @Test
+    void matchesTheRecords() throws IOException {
+        // given the document
+        DocumentedRecords records = new DocumentedRecords(new ObjectMapper().readTree(document().prettify()));
+
+        // when each schema is compared with its records
+        compareProperties(records);
+        compareWrites(records);
+        compareApplications(records);
+        compareCluster(records);
+
+        // then both have the same fields, except in places where a shared record or schema never has them
+        assertThat(records.differences()).containsExactlyInAnyOrder(
+                // Only the change of a proposal has a plan.
+                "in no record: PropertyRevision.planned",
+                // An entry of usedBy uses the name.
+                "not documented: UsageView.didYouMean", "not documented: UsageView.inactiveProfile",
+                // The response to a write never has the value that overrides it.
+                "not documented: ValueView.value", "not documented: ValueView.masked",
+                // A deployed value is not stored, and a stored one that overrides another has its name beside it.
+                "not documented: Found.storedAs", "not documented: Shadow.storedAs");
+        assertThat(records.otherSchemas()).as("formats of others").containsExactlyInAnyOrder("RaftConfigPropertySources",
+                "RaftConfigValueType", "RaftConfigConstraint");
+        assertThat(allRecords()).filteredOn(it -> !records.hasCompared(it)).as("events, and what members send to each other")
+                .allMatch(it -> it.matches(".*\\.(WatchEvents.*|TrialResult|EventView|EventData.*|WebhookResults\\$OfLeader)"));
+    }
+
+    private static void compareProperties(DocumentedRecords records) {
+        records.compare("PropertyList", PropertyPage.class);
+        records.compare("PropertyHistory", PropertyHistory.class);
+        records.compare("Revisions", RevisionPage.class);
+        records.compare("Diff", DiffView.class);
+        records.compare("Plans", PlanList.class);
+        records.compare("Proposals", ProposalList.class);
+        records.compare("Problem", ProblemView.class);
+        records.compare("Caller", CallerView.class);
+    }
+
+    private static void compareWrites(DocumentedRecords records) {
+        records.compare("Put", WriteRequests.Put.class);
+        records.compare("Transaction", WriteRequests.Transaction.class);
+        records.compare("Rollback", WriteRequests.Rollback.class);
+        records.compare("Undo", WriteRequests.Undo.class);
+        records.compare("Planned", CancelledPlan.class);
+        records.compare("Proposed", RemovedProposal.class);
+        // They share one record for the outcome, of which each kind of write has a part.
+        records.compare("Property Removal UndoneChange Patched Transacted Undone RolledBack Imported Proposed Retired Restored",
+                WriteView.class, ResultView.class, WriteResults.Transacted.class, WriteResults.Approved.class,
+                WriteResults.Undone.class,
+                WriteResults.RolledBack.class, WriteResults.Imported.class, WriteResults.Proposed.class,
+                WriteResults.Retired.class,
+                WriteResults.Restored.class);
+        // The command reads both as a ResultView.
+        assertThat(JsonRecords.fieldNames(ResultView.class)).containsAll(JsonRecords.fieldNames(ChangeView.class));
+    }
+
+    private static void compareApplications(DocumentedRecords records) {
+        records.compare("Applications", ApplicationsView.class);
+        records.compare("Instances", InstancesView.class);
+        records.compare("Schema", SchemaView.class);
+        records.compare("ApplicationProperties", ApplicationProperties.class);
+        records.compare("EffectiveList", EffectivePage.class);
+        records.compare("Standalone", StandaloneFileView.class);
+        records.compare(request("post", "/restarts"), RestartRequest.class);
+        records.compare("RestartStep", RestartView.class);
+        records.compare(request("post", "/applications/{application}/tokens"), TokenRequest.class);
+        records.compare("Token", CreatedToken.class);
+        records.compare("Tokens", TokenList.class);
+        records.compare(response("delete", "/applications/{application}/tokens/{id}"), RemovedView.class);
+        records.compare(request("post", "/webhooks"), WebhookRequest.class);
+        records.compare(response("get", "/webhooks"), WebhookResults.Listed.class);
+        records.compare(response("delete", "/webhooks/{id}"), RemovedView.class);
+        records.compare(response("post", "/webhooks/{id}/test"), WebhookResults.Tested.class);
+        records.compare(response("post", "/webhooks/resume"), WebhookResults.Resumed.class);
+    }
+
+    private static void compareCluster(DocumentedRecords records) {
+        records.compare("Status", StatusView.class);
+        records.compare("MembersProgress", MembersView.class);
+        records.compare("MembersWanted", ClusterRequests.Members.class);
+        records.compare("MembersSet", ClusterResults.MembersChanged.class);
+        records.compare(request("post", "/leader/transfer") + " " + response("post", "/leader/transfer"),
+                ClusterRequests.Transfer.class);
+        records.compare(request("post", "/snapshots"), ClusterRequests.Snapshot.class);
+        records.compare(response("post", "/snapshots"), ClusterResults.SnapshotTaken.class);
+        records.compare(request("put", "/feature-level"), ClusterRequests.FeatureLevel.class);
+        records.compare(response("put", "/feature-level"), ClusterResults.FeatureLevelRaised.class);
+        records.compare(response("post", "/secrets/encrypt"), ClusterResults.SecretsEncrypted.class);
+    }
+
+    private static String request(String method, String path) {
+        return operation(method, path) + "/requestBody/content/application~1json/schema";
+    }
+
+    private static String response(String method, String path) {
+        return operation(method, path) + "/responses/200/content/application~1json/schema";
+    }
+
+    private static String operation(String method, String path) {
+        return "/paths/" + (ROOT + API + path).replace("/", "~1") + "/" + method;
+    }
+
+    /** {@code NativeImageTest} checks that this list is complete. */
+    private static List<String> allRecords() throws IOException {
+        try (var list = Page.class.getResourceAsStream(
+                "/META-INF/native-image/io.quarkiverse.raftconfig/quarkus-raft-config-api/reflect-config.json")) {
+            return new ObjectMapper().readTree(list).findValuesAsText("name");
         }
     }
 

@@ -1,5 +1,6 @@
 package io.quarkiverse.raftconfig.rest.applications;
 
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -10,9 +11,9 @@ import java.util.stream.Stream;
 
 import jakarta.ws.rs.core.Response.ResponseBuilder;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-
+import io.quarkiverse.raftconfig.api.applications.ApplicationsView;
+import io.quarkiverse.raftconfig.api.applications.BuildView;
+import io.quarkiverse.raftconfig.api.applications.FailedStartsView;
 import io.quarkiverse.raftconfig.fleet.Fleet;
 import io.quarkiverse.raftconfig.fleet.checks.model.ApplicationBuild;
 import io.quarkiverse.raftconfig.fleet.checks.model.BuildInstances;
@@ -28,9 +29,7 @@ import io.quarkiverse.raftconfig.rest.access.Caller;
 import io.quarkiverse.raftconfig.rest.access.Rights.Right;
 import io.quarkiverse.raftconfig.rest.cluster.MembershipOperations;
 import io.quarkiverse.raftconfig.rest.http.ApiCall;
-import io.quarkiverse.raftconfig.rest.http.Json;
 import io.quarkiverse.raftconfig.rest.http.Responses;
-import io.quarkiverse.raftconfig.rest.properties.EffectViews;
 import io.quarkiverse.raftconfig.runtime.usage.UsageReporter;
 import io.smallrye.mutiny.Uni;
 
@@ -54,25 +53,27 @@ public record ApplicationList(Fleet fleet, ApplicationTokens tokens, StoreLimits
             IneffectiveValues values = new IneffectiveValues(
                     state.table().properties().keySet().stream().filter(caller.rights()::mayRead),
                     fleet.knownApplications().buildConstraints());
-            ObjectNode view = view(running.census(), caller, values);
-            values.unread(running.census().builds().keySet(), here, usage).forEach(view.putArray("unread")::add);
-            running.missingMembers().forEach(view.putArray("missingMembers")::add);
-            addFailedStarts(view.putArray("failedStarts"), running.census(), caller);
-            notRunning(state, running.census().builds().keySet()).filter(it -> maySee(caller, it))
-                    .forEach(view.putArray("notRunning")::add);
-            ArrayNode invalid = view.putArray("invalidTokens");
-            state.tokens().stream().filter(it -> !tokens.isValid(it) && maySee(caller, it.scope().application()))
-                    .forEach(it -> invalid.addObject().put("id", it.id()).put("application", it.scope().application()));
-            addSizes(view.putArray("sizes"), caller);
-            addCutOff(view.putArray("cutOff"), running.census(), caller);
-            return Responses.ok(view);
+            FeedFrame.Census census = running.census();
+            BuildInstances unknown = census.builds().get(ApplicationBuild.UNKNOWN);
+            return Responses.ok(new ApplicationsView(fleet.node().state().revision(), applications(census, caller, values),
+                    unknown == null ? 0 : unknown.count(),
+                    census.builds().values().stream().mapToLong(BuildInstances::withSharedToken).sum(),
+                    List.copyOf(values.unread(census.builds().keySet(), here, usage)), List.copyOf(running.missingMembers()),
+                    failedStarts(census, caller),
+                    notRunning(state, census.builds().keySet()).filter(it -> maySee(caller, it)).toList(),
+                    invalidTokens(state, caller), sizes(caller), cutOff(census, caller)));
         });
     }
 
+    private List<ApplicationsView.InvalidToken> invalidTokens(ClientVisibleState state, Caller caller) {
+        return state.tokens().stream().filter(it -> !tokens.isValid(it) && maySee(caller, it.scope().application()))
+                .map(it -> new ApplicationsView.InvalidToken(it.id(), it.scope().application())).toList();
+    }
+
     /** The certificate in a token has no application, so the history must say whose it was. */
-    private void addCutOff(ArrayNode list, FeedFrame.Census census, Caller caller) {
+    private List<ApplicationsView.CutOff> cutOff(FeedFrame.Census census, Caller caller) {
         if (census.cutOff().isEmpty()) {
-            return;
+            return List.of();
         }
         PublishedState state = fleet.node().state();
         SortedMap<String, Long> byToken = new TreeMap<>();
@@ -80,37 +81,32 @@ public record ApplicationList(Fleet fleet, ApplicationTokens tokens, StoreLimits
         // A restore may have brought a token back.
         state.visible().tokens().forEach(it -> byToken.remove(it.id()));
         Map<String, String> applications = StoredToken.applicationsInHistory(state);
+        List<ApplicationsView.CutOff> list = new ArrayList<>();
         byToken.forEach((token, instances) -> {
             String application = applications.get(token);
             if (application == null ? caller.rights().coverAll(Right.READ, "") : maySee(caller, application)) {
-                ObjectNode entry = list.addObject().put("token", token).put("instances", instances);
-                if (application != null) {
-                    entry.put("application", application);
-                }
-                if (census.mayLackHolders(instances)) {
-                    entry.put("atLeast", true);
-                }
+                list.add(new ApplicationsView.CutOff(token, instances, application, census.mayLackHolders(instances)));
             }
         });
+        return List.copyOf(list);
     }
 
-    private void addSizes(ArrayNode list, Caller caller) {
+    private List<ApplicationsView.Size> sizes(Caller caller) {
         PublishedState state = fleet.node().state();
         long max = limits.applicationBytes();
-        PropertyOwners.applicationsIn(state.visible().table().properties()).filter(it -> maySee(caller, it))
-                .forEach(application -> {
+        return PropertyOwners.applicationsIn(state.visible().table().properties()).filter(it -> maySee(caller, it))
+                .map(application -> {
                     long bytes = StoreCapacity.sizeBytes(application, state);
-                    list.addObject().put("application", application).put("bytes", bytes)
-                            .put("bytesMax", max == StoreLimits.UNLIMITED ? null : Long.valueOf(max))
-                            .put("nearlyFull", bytes > max * NEARLY_FULL);
-                });
+                    return new ApplicationsView.Size(application, bytes, max == StoreLimits.UNLIMITED ? null : max,
+                            bytes > max * NEARLY_FULL);
+                }).toList();
     }
 
-    private void addFailedStarts(ArrayNode list, FeedFrame.Census census, Caller caller) {
+    private List<FailedStartsView> failedStarts(FeedFrame.Census census, Caller caller) {
         FailedStartViews views = new FailedStartViews(fleet.node().state().visible(), census.builds(), usage.names(),
                 caller.rights());
-        MembershipOperations.applicationsOf(fleet).starts().failures().stream()
-                .filter(failed -> maySee(caller, failed.latest().build().application())).map(views::view).forEach(list::add);
+        return MembershipOperations.applicationsOf(fleet).starts().failures().stream()
+                .filter(failed -> maySee(caller, failed.latest().build().application())).map(views::view).toList();
     }
 
     /** Besides those with a token, a profile of stored properties counts as an application, unless it is known to be shared. */
@@ -127,44 +123,39 @@ public record ApplicationList(Fleet fleet, ApplicationTokens tokens, StoreLimits
         return caller.rights().coverAll(Right.READ, ParsedName.withProfile(application, ""));
     }
 
-    private ObjectNode view(FeedFrame.Census census, Caller caller, IneffectiveValues values) {
+    private static List<ApplicationsView.Application> applications(FeedFrame.Census census, Caller caller,
+            IneffectiveValues values) {
         SortedMap<String, SortedMap<ApplicationBuild, BuildInstances>> byName = new TreeMap<>();
         census.builds().forEach((build, instances) -> {
             if (!build.equals(ApplicationBuild.UNKNOWN) && maySee(caller, build.application())) {
                 byName.computeIfAbsent(build.application(), name -> new TreeMap<>()).put(build, instances);
             }
         });
-        ObjectNode view = Json.object().put("revision", fleet.node().state().revision());
-        ArrayNode list = view.putArray("applications");
-        byName.forEach((name, builds) -> add(list.addObject().put("name", name), builds, values));
-        BuildInstances unknown = census.builds().get(ApplicationBuild.UNKNOWN);
-        return view.put("unknown", unknown == null ? 0 : unknown.count()).put("sharedToken",
-                census.builds().values().stream().mapToLong(BuildInstances::withSharedToken).sum());
+        return byName.entrySet().stream().map(it -> application(it.getKey(), it.getValue(), values)).toList();
     }
 
-    private static void add(ObjectNode application, SortedMap<ApplicationBuild, BuildInstances> builds,
+    private static ApplicationsView.Application application(String name, SortedMap<ApplicationBuild, BuildInstances> builds,
             IneffectiveValues values) {
         BuildInstances all = builds.values().stream().reduce(BuildInstances::and).orElseThrow();
-        ArrayNode list = application.put("instances", all.count()).put("lowestRevision", all.lowestRevision())
-                .put("sharedToken", all.withSharedToken()).put("notReady", all.notReady())
-                .putArray("builds");
-        builds.forEach((build, instances) -> {
-            ObjectNode view = list.addObject().put("id", build.id()).put("fingerprint", build.schema());
-            build.profiles().forEach(view.putArray("profiles")::add);
-            view.put("instances", instances.count()).put("lowestRevision", instances.lowestRevision());
-            ObjectNode pending = view.putObject("restartPending").put("instances", instances.outdated().instances());
-            instances.outdatedNodes().forEach(pending.putArray("nodes")::add);
-            instances.outdated().byName().keySet().forEach(pending.putArray("names")::add);
-            ArrayNode failed = view.putArray("failed");
-            instances.failed().forEach((reader, count) -> EffectViews.addIfAny(
-                    failed.addObject().put("place", reader.place()).put("reason", reader.reason()).put("instances", count),
-                    "names", instances.rejectedNames().getOrDefault(reader, List.of())));
-            EffectViews.addIfAny(view, "warnings", instances.warnings());
-            EffectViews.addIfAny(view, "unread", values.readOnlyByOthers(build, builds.keySet()));
-            values.overriddenIn(build).forEach((name, nodes) -> EffectViews
-                    .addIfAny(view.withArray("overridden").addObject().put("name", name), "nodes", nodes));
-            instances.startupValues().forEach(
-                    (node, setting) -> view.withArray("startupValues").addObject().put("node", node).put("values", setting));
-        });
+        return new ApplicationsView.Application(name, all.count(), all.lowestRevision(), all.withSharedToken(), all.notReady(),
+                builds.entrySet().stream().map(it -> build(it.getKey(), it.getValue(), builds.keySet(), values)).toList());
+    }
+
+    /** @param all the builds of its application */
+    private static BuildView build(ApplicationBuild build, BuildInstances instances, Set<ApplicationBuild> all,
+            IneffectiveValues values) {
+        var pending = new BuildView.RestartPending(instances.outdated().instances(), List.copyOf(instances.outdatedNodes()),
+                List.copyOf(instances.outdated().byName().keySet()));
+        List<BuildView.Failure> failed = instances.failed().entrySet().stream()
+                .map(it -> new BuildView.Failure(it.getKey().place(), it.getKey().reason(), it.getValue(),
+                        instances.rejectedNames().getOrDefault(it.getKey(), List.of())))
+                .toList();
+        return new BuildView(build.id(), build.schema(), build.profiles(), instances.count(), instances.lowestRevision(),
+                pending,
+                failed, instances.warnings(), values.readOnlyByOthers(build, all),
+                values.overriddenIn(build).entrySet().stream().map(it -> new BuildView.Overridden(it.getKey(), it.getValue()))
+                        .toList(),
+                instances.startupValues().entrySet().stream().map(it -> new BuildView.FixedValues(it.getKey(), it.getValue()))
+                        .toList());
     }
 }

@@ -1,14 +1,18 @@
 package io.quarkiverse.raftconfig.rest.applications;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
 import jakarta.ws.rs.core.Response.ResponseBuilder;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.Property;
+import io.quarkiverse.raftconfig.api.applications.ApplicationProperties;
+import io.quarkiverse.raftconfig.api.applications.FailedPlace;
+import io.quarkiverse.raftconfig.api.applications.SchemaView;
+import io.quarkiverse.raftconfig.api.properties.ValueView;
 import io.quarkiverse.raftconfig.fleet.Fleet;
 import io.quarkiverse.raftconfig.fleet.checks.model.ApplicationBuild;
 import io.quarkiverse.raftconfig.fleet.checks.model.CheckRequest;
@@ -27,7 +31,6 @@ import io.quarkiverse.raftconfig.rest.access.Caller;
 import io.quarkiverse.raftconfig.rest.access.Rights;
 import io.quarkiverse.raftconfig.rest.cluster.MembershipOperations;
 import io.quarkiverse.raftconfig.rest.http.ApiCall;
-import io.quarkiverse.raftconfig.rest.http.Json;
 import io.quarkiverse.raftconfig.rest.http.PageCursor;
 import io.quarkiverse.raftconfig.rest.http.Problem;
 import io.quarkiverse.raftconfig.rest.http.PropertyViews;
@@ -44,11 +47,8 @@ public record ApplicationReads(Fleet fleet, NameRules names) {
 
     public Uni<ResponseBuilder> schema(ApiCall call, String application) {
         ApplicationBuild build = build(call, application);
-        return describe(build).map(description -> {
-            ObjectNode view = SchemaReads.view(build.schema(), description).put("build", build.id());
-            addDeployed(view, description, build);
-            return Responses.ok(view);
-        });
+        return describe(build).map(description -> Responses
+                .ok(SchemaReads.view(build.schema(), description, build.id(), deployed(description, build))));
     }
 
     /** Of the running builds that are wanted, without those that don't answer. Only a member can ask them. */
@@ -69,18 +69,19 @@ public record ApplicationReads(Fleet fleet, NameRules names) {
     }
 
     /** This member may know a secret that the instance does not. */
-    private void addDeployed(ObjectNode view, SchemaDescription description, ApplicationBuild build) {
+    private @Nullable List<SchemaView.Deployed> deployed(SchemaDescription description, ApplicationBuild build) {
         if (description.deployed() == null) {
-            return;
+            return null;
         }
-        ArrayNode list = view.putArray("deployed");
+        List<SchemaView.Deployed> list = new ArrayList<>();
         SecretClassifier secrets = new SecretClassifier(names, fleet.node().state());
         for (SchemaDescription.Deployed each : description.deployed()) {
             String value = each.value();
             boolean isHidden = value == null || secrets.isDeployedSecret(build.profiles(), each.name(), value);
-            PropertyViews.putValue(list.addObject().put("name", each.name()), value, isHidden)
-                    .put("source", SourceNames.withoutCredentials(each.source())).put("ordinal", each.ordinal());
+            list.add(new SchemaView.Deployed(each.name(), ValueView.of(value, isHidden),
+                    SourceNames.withoutCredentials(each.source()), each.ordinal()));
         }
+        return list;
     }
 
     /** The values are those of this member. The instance sends none, so its environment stays private. */
@@ -98,31 +99,27 @@ public record ApplicationReads(Fleet fleet, NameRules names) {
                             && ParsedName.of(it.name()).withoutProfile().startsWith(prefix))
                     .filter(it -> rights.mayRead(it.name())).limit(limit + 1L).toList();
             List<Property> page = found.subList(0, Math.min(found.size(), limit));
-            return ask(build, CheckRequest.ofUsage(state.revision(), page.stream().map(Property::name))).map(response -> {
-                ObjectNode view = view(build, state.revision(), page, response.checkResult());
-                return Responses.ok(found.size() <= limit ? view
-                        : view.put("next", new PageCursor(state.revision(), page.get(limit - 1).name()).toString()));
-            });
+            String next = found.size() <= limit ? null : new PageCursor(state.revision(), page.getLast().name()).toString();
+            return ask(build, CheckRequest.ofUsage(state.revision(), page.stream().map(Property::name)))
+                    .map(response -> Responses.ok(new ApplicationProperties(build.id(), state.revision(),
+                            entries(build, page, response.checkResult()), next)));
         }).runSubscriptionOn(call.memory().workers());
     }
 
-    private ObjectNode view(ApplicationBuild build, long revision, List<Property> page, CheckResult checkResult) {
+    private List<ApplicationProperties.Entry> entries(ApplicationBuild build, List<Property> page, CheckResult checkResult) {
         if (!checkResult.isComplete()) {
             throw noAnswer(build);
         }
-        ObjectNode view = Json.object().put("build", build.id()).put("revision", revision);
-        ArrayNode list = view.putArray("properties");
+        List<ApplicationProperties.Entry> list = new ArrayList<>();
         for (Property property : page) {
             PropertyCheckResult propertyResult = checkResult.propertyResults().get(property.name());
             if (propertyResult != null) {
-                ObjectNode entry = EffectViews.add(PropertyViews.current(property, names), propertyResult.usage(), false)
-                        .put("effective", propertyResult.isEffective());
-                propertyResult.rejectedBy().forEach(
-                        it -> entry.withArray("rejectedBy").addObject().put("place", it.place()).put("reason", it.reason()));
-                list.add(entry);
+                list.add(new ApplicationProperties.Entry(PropertyViews.current(property, names),
+                        EffectViews.usage(propertyResult.usage(), false), propertyResult.isEffective(),
+                        propertyResult.rejectedBy().stream().map(it -> new FailedPlace(it.place(), it.reason())).toList()));
             }
         }
-        return view;
+        return list;
     }
 
     /** The instance chooses the names and tries the file. The values are those of this member. */

@@ -5,14 +5,15 @@ import java.util.stream.Stream;
 
 import jakarta.ws.rs.core.Response.ResponseBuilder;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-
 import io.quarkiverse.raftconfig.PlannedChange;
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.PropertyChange;
 import io.quarkiverse.raftconfig.ReadOptions;
 import io.quarkiverse.raftconfig.RevisionMismatch;
+import io.quarkiverse.raftconfig.api.applications.TokenView;
+import io.quarkiverse.raftconfig.api.properties.ChangeView;
+import io.quarkiverse.raftconfig.api.properties.PlanView;
+import io.quarkiverse.raftconfig.api.writes.WriteResults;
 import io.quarkiverse.raftconfig.fleet.Fleet;
 import io.quarkiverse.raftconfig.properties.command.Outcome;
 import io.quarkiverse.raftconfig.properties.command.Transaction;
@@ -21,7 +22,6 @@ import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
 import io.quarkiverse.raftconfig.rest.cluster.MembershipOperations;
 import io.quarkiverse.raftconfig.rest.http.ApiCall;
-import io.quarkiverse.raftconfig.rest.http.Json;
 import io.quarkiverse.raftconfig.rest.http.MemoryEstimates;
 import io.quarkiverse.raftconfig.rest.http.Problem;
 import io.quarkiverse.raftconfig.rest.http.PropertyViews;
@@ -86,38 +86,31 @@ public record ApplicationRetirement(Fleet fleet, ConfigClient client, WriteRespo
         request.memory().addForStored(MemoryEstimates.ofWritten(state.table().after(prefix, null)));
         Write write = request.write(new RetirementWrite(application), transaction).with(Write.Option.AFTER_READ);
         return client.write(write).plug(ResultDelivery.on(request.memory().workers())).flatMap(written -> {
-            ObjectNode view = view(application, state, request);
+            WriteResults.Retirement view = view(application, state, request);
             long revision = written.applied().revision();
             if (written.proposal() == null && !request.isDryRun()) {
                 MembershipOperations.applicationsOf(fleet).retired(application, revision);
             }
             return written.proposal() != null ? writeResponses.proposed(request, written, view)
-                    : writeResponses.response(request, 200, revision, view.put("revision", revision));
+                    : writeResponses.response(request, 200, revision, new WriteResults.Retired(view, revision));
         });
     }
 
-    private ObjectNode view(String application, ClientVisibleState state, WriteRequest request) {
+    private WriteResults.Retirement view(String application, ClientVisibleState state, WriteRequest request) {
         NameRules names = client.validator().names();
         String prefix = ParsedName.withProfile(application, "");
-        ObjectNode view = Json.object().put("application", application);
-        ArrayNode changes = view.putArray("changes");
-        state.table().after(prefix, null)
-                .forEach(it -> changes.add(PropertyViews.change(new PropertyChange(it.name(), it, null), client.hidden())));
-        ArrayNode plans = view.putArray("plans");
-        state.plans().stream().filter(it -> it.name().startsWith(prefix))
-                .forEach(it -> plans.add(PropertyViews.planned(it, client.hidden())));
-        ArrayNode proposals = view.putArray("proposals");
-        state.proposals().stream().filter(it -> it.isBelow(prefix)).forEach(it -> proposals.add(it.revision()));
-        ArrayNode tokens = view.putArray("tokens");
-        state.tokens().stream().filter(it -> it.scope().application().equals(application))
-                .forEach(it -> tokens.add(PropertyViews.token(it)));
-        ArrayNode webhooks = view.putArray("webhooks");
-        state.webhooks().stream().filter(it -> application.equals(it.application())).forEach(it -> webhooks.add(it.id()));
+        List<ChangeView> changes = state.table().after(prefix, null)
+                .map(it -> PropertyViews.change(new PropertyChange(it.name(), it, null), client.hidden())).toList();
+        List<PlanView> plans = state.plans().stream().filter(it -> it.name().startsWith(prefix))
+                .map(it -> PropertyViews.planned(it, client.hidden())).toList();
+        List<Long> proposals = state.proposals().stream().filter(it -> it.isBelow(prefix)).map(it -> it.revision()).toList();
+        List<TokenView> tokens = state.tokens().stream().filter(it -> it.scope().application().equals(application))
+                .map(PropertyViews::token).toList();
+        List<String> webhooks = state.webhooks().stream().filter(it -> application.equals(it.application())).map(it -> it.id())
+                .toList();
         Stream<String> removed = Stream.concat(state.table().after(prefix, null).map(Property::name),
                 state.plans().stream().map(PlannedChange::name).filter(name -> name.startsWith(prefix)));
-        if (request.isDryRun() && !request.skipsApproval() && removed.anyMatch(names::needsApproval)) {
-            view.put("needsApproval", true);
-        }
-        return view.put("historyRemains", true).put("note", NOTE);
+        boolean needsApproval = request.isDryRun() && !request.skipsApproval() && removed.anyMatch(names::needsApproval);
+        return new WriteResults.Retirement(application, changes, plans, proposals, tokens, webhooks, needsApproval, true, NOTE);
     }
 }

@@ -12,9 +12,12 @@ import jakarta.ws.rs.core.Response.ResponseBuilder;
 import org.jspecify.annotations.Nullable;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
+import io.quarkiverse.raftconfig.api.RemovedView;
+import io.quarkiverse.raftconfig.api.applications.CreatedToken;
+import io.quarkiverse.raftconfig.api.applications.TokenList;
+import io.quarkiverse.raftconfig.api.applications.TokenRequest;
 import io.quarkiverse.raftconfig.cluster.HostAndPort;
 import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.fleet.Fleet;
@@ -50,7 +53,7 @@ public record ApplicationTokens(Fleet fleet, ConfigClient client, TokenSettings 
             MediaTypes.accepted(call.headers(), MediaTypes.JSON);
         }
         ObjectNode body = call.body().length == 0 ? Json.object() : call.json();
-        call.checks().knownFields(body, "", "profiles", "comment");
+        call.checks().knownFields(body, "", TokenRequest.class);
         boolean isAdmin = caller.rights().have(Right.ADMIN);
         TokenRules rules = new TokenRules(client.state().tokens(), settings.profilesOfOwners());
         List<String> profiles = profiles(body.get("profiles"), rules.defaultProfiles(isAdmin), call.checks());
@@ -91,18 +94,14 @@ public record ApplicationTokens(Fleet fleet, ConfigClient client, TokenSettings 
     }
 
     /** With the secrets that the holder reads although they are not its own. */
-    private ObjectNode view(TokenWriter.Created created, ApiCall call) {
+    private CreatedToken view(TokenWriter.Created created, ApiCall call) {
         TokenScope scope = created.token().scope();
-        ObjectNode view = PropertyViews.token(created.token()).put("token", created.text());
-        if (settings.followersPort() > 0) {
-            view.put("follow", follow(call));
-        }
-        ArrayNode shared = view.putArray("sharedSecrets");
-        client.state().table().properties().values().stream()
+        List<String> shared = client.state().table().properties().values().stream()
                 .filter(it -> scope.readsSharedSecrets() && scope.covers(it.name()) && !scope.owns(it.name())
                         && client.validator().encryption().isSecret(it))
-                .forEach(it -> shared.add(it.name()));
-        return view;
+                .map(it -> it.name()).toList();
+        return new CreatedToken(PropertyViews.token(created.token()), created.text(),
+                settings.followersPort() > 0 ? follow(call) : null, shared);
     }
 
     /** The hosts of the members, with the port of this one. A single member has no address but that of the request. */
@@ -118,32 +117,22 @@ public record ApplicationTokens(Fleet fleet, ConfigClient client, TokenSettings 
     public Uni<ResponseBuilder> list(ApiCall call, String application) {
         requireOwner(call, application, fleet.node());
         return client.read(call.readOptions()).flatMap(state -> RunningInstances.of(fleet).map(running -> {
-            ObjectNode view = Json.object().put("revision", state.revision());
-            ArrayNode list = view.putArray("tokens");
-            state.tokens().stream().filter(it -> it.scope().application().equals(application))
-                    .forEach(it -> list.add(view(it, running)));
-            running.missingMembers().forEach(view.putArray("missingMembers")::add);
-            return Responses.ok(view);
+            List<TokenList.Entry> tokens = state.tokens().stream().filter(it -> it.scope().application().equals(application))
+                    .map(it -> view(it, running)).toList();
+            return Responses.ok(new TokenList(state.revision(), tokens, List.copyOf(running.missingMembers())));
         }));
     }
 
-    private ObjectNode view(StoredToken token, RunningInstances running) {
+    private TokenList.Entry view(StoredToken token, RunningInstances running) {
         long instances = running.census().builds().values().stream()
                 .mapToLong(it -> it.credentials().getOrDefault(token.id(), 0L)).sum();
-        ObjectNode view = PropertyViews.token(token).put("instances", instances);
         // A member that has not answered may serve its holders, and an instance with unknown credentials may be one.
         boolean areAllKnown = running.missingMembers().isEmpty() && running.census().builds().entrySet().stream()
                 .filter(it -> it.getKey().isUnknown() || it.getKey().application().equals(token.scope().application()))
                 .allMatch(it -> it.getValue().withSharedToken() == 0);
-        if (instances > 0 || areAllKnown) {
-            view.put("inUse", instances > 0);
-        }
-        if (!isValid(token)) {
-            view.put("invalid", true);
-        }
         TokenAuthority authority = fleet.followers().tokens();
-        return authority == null || authority.issuer().equals(token.scope().issuer()) ? view
-                : view.put("ofEarlierSecret", true);
+        return new TokenList.Entry(PropertyViews.token(token), instances, (instances > 0 || areAllKnown) ? instances > 0 : null,
+                !isValid(token), authority != null && !authority.issuer().equals(token.scope().issuer()));
     }
 
     /** False if this member serves followers, but lacks the peer secret from which the token was made. */
@@ -163,7 +152,7 @@ public record ApplicationTokens(Fleet fleet, ConfigClient client, TokenSettings 
         }
         return caller.audited("withdraw the token " + id + " of " + application,
                 client.withdrawToken(application, id, caller.name(), timeout.left()))
-                .map(revision -> Responses.ok(Json.object().put("id", id).put("revision", revision)));
+                .map(revision -> Responses.ok(new RemovedView(id, revision)));
     }
 
     static Caller requireOwner(ApiCall call, String application, Node node) {

@@ -7,10 +7,11 @@ import java.util.stream.Collectors;
 
 import org.jspecify.annotations.Nullable;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
-
+import io.quarkiverse.raftconfig.api.applications.OriginView;
+import io.quarkiverse.raftconfig.api.properties.UsageView;
+import io.quarkiverse.raftconfig.api.properties.ValueView;
+import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.rest.cluster.ConsoleSettings;
-import io.quarkiverse.raftconfig.rest.http.Json;
 import io.quarkiverse.raftconfig.rest.http.PropertyViews;
 import io.quarkiverse.raftconfig.runtime.source.OverrideResolver;
 import io.quarkiverse.raftconfig.runtime.usage.DeployedValues;
@@ -39,45 +40,51 @@ public final class DeployedValueViews {
                         .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    /** A property that is not stored, with the value that the application gets. */
-    ObjectNode view(String name, boolean environment) {
-        ObjectNode view = Json.object().put("name", name);
-        add(view, name, environment);
-        return view;
-    }
-
     /**
-     * Adds the value that the application gets for a name, and its source. Only some callers may see the environment of this
-     * process.
+     * The value that the application gets for a name, and its source; null if that is not shown. Only some callers may see the
+     * environment of this process.
      */
-    void add(ObjectNode view, String name, boolean environment) {
-        if (areShown && deployed.isKnown(name)) {
-            add(view, name, overrideResolver.value(name), environment);
-        }
+    @Nullable
+    OriginView used(String name, boolean environment) {
+        return isShown(name) ? origin(name, overrideResolver.value(name), name, environment) : null;
     }
 
-    /** Adds to a stored property what the application would get without it. */
-    void addDeployed(ObjectNode property, String name, boolean environment) {
-        if (areShown && deployed.isKnown(name)) {
-            add(property.putObject("deployed"), name, overrideResolver.deployedValue(name), environment);
-        }
+    /** What the application would get without the stored property; null if that is not shown. */
+    @Nullable
+    OriginView withoutStored(String name, boolean environment) {
+        return isShown(name) ? origin(name, overrideResolver.deployedValue(name), null, environment) : null;
     }
 
-    private void add(ObjectNode view, String name, OverrideResolver.@Nullable Value found, boolean environment) {
+    /** What overrides a stored property, with its value if that is shown. */
+    UsageView.Shadow shadow(OverrideResolver.Winner winner, boolean environment) {
+        String name = ParsedName.of(winner.name()).withoutProfile();
+        return switch (isShown(name) ? origin(name, overrideResolver.value(name), winner.name(), environment) : null) {
+            case null -> PropertyViews.shadow(winner);
+            case OriginView.None _ ->
+                new UsageView.Shadow(null, winner.ordinal(), winner.name(), null, ValueView.of(null, false));
+            case OriginView.Found(var source, var ordinal, var storedAs, var content) ->
+                new UsageView.Shadow(source, ordinal, winner.name(), storedAs, content);
+        };
+    }
+
+    private boolean isShown(String name) {
+        return areShown && deployed.isKnown(name);
+    }
+
+    /** @param shownAs the name beside it in the response */
+    private OriginView origin(String name, OverrideResolver.@Nullable Value found, @Nullable String shownAs,
+            boolean environment) {
         OverrideResolver.Value value = deployed.orDefault(name, found);
         if (value == null) {
-            view.putNull("value").putNull("source");
-            return;
+            return OriginView.NONE;
         }
         OverrideResolver.Winner winner = value.winner();
-        view.put("source", winner.source()).put("ordinal", winner.ordinal());
         if (winner.isReplicated()) {
             // From a property with a profile in front, or from another form of a list, which has its own place in the responses.
-            if (!winner.name().equals(view.path("name").textValue())) {
-                view.put("storedAs", winner.name());
-            }
-            return;
+            return new OriginView.Found(winner.source(), winner.ordinal(), winner.name().equals(shownAs) ? null : winner.name(),
+                    null);
         }
-        PropertyViews.putValue(view, value.text(), deployed.isHidden(name, value, environment) || isSecret.test(name));
+        return new OriginView.Found(winner.source(), winner.ordinal(), null,
+                ValueView.of(value.text(), deployed.isHidden(name, value, environment) || isSecret.test(name)));
     }
 }

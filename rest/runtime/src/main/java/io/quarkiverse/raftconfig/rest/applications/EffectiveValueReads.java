@@ -1,5 +1,6 @@
 package io.quarkiverse.raftconfig.rest.applications;
 
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
@@ -12,10 +13,11 @@ import jakarta.ws.rs.core.Response.ResponseBuilder;
 
 import org.jspecify.annotations.Nullable;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-
 import io.quarkiverse.raftconfig.Property;
+import io.quarkiverse.raftconfig.api.applications.EffectivePage;
+import io.quarkiverse.raftconfig.api.applications.FailedPlace;
+import io.quarkiverse.raftconfig.api.applications.OriginView;
+import io.quarkiverse.raftconfig.api.properties.ValueView;
 import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.cluster.ports.PeerRequest;
 import io.quarkiverse.raftconfig.cluster.ports.RejectedValues;
@@ -82,17 +84,16 @@ public final class EffectiveValueReads {
         call.throwIfInvalid();
         var pageRequest = new PeerRequest.Effective(node.limits().request().toMillis(), limit, prefix,
                 cursor == null ? null : cursor.after(), Caller.of(call).rights().have(Right.ADMIN));
-        return MemberQueries.of(node, id, pageRequest, () -> Uni.createFrom().item(() -> page(pageRequest)))
-                .map(page -> page.has("next") ? Responses.ok(page).header("Link",
-                        PropertyReads.link(call, prefix, limit, page.get("next").textValue())) : Responses.ok(page));
+        return MemberQueries.of(node, id, pageRequest, () -> Uni.createFrom().item(() -> page(pageRequest))).map(page -> {
+            String next = Json.read(page, EffectivePage.class).next();
+            return Responses.ok(page).header("Link", next == null ? null : PropertyReads.link(call, prefix, limit, next));
+        });
     }
 
-    public ObjectNode page(PeerRequest.Effective request) {
+    public EffectivePage page(PeerRequest.Effective request) {
         ClientVisibleState state = node.state().visible();
-        ObjectNode view = Json.object().put("nodeId", node.status().identity().nodeId().value())
-                .put("revision", state.revision()).put("ordinal", overrideResolver.ordinal());
-        ArrayNode stored = view.putArray("properties");
-        ArrayNode declared = view.putArray("notStored");
+        List<EffectivePage.Stored> stored = new ArrayList<>();
+        List<EffectivePage.NotStored> declared = new ArrayList<>();
         SortedMap<String, Property> properties = new TreeMap<>();
         state.table().page(request.prefix(), request.after(), request.limit() + 1).forEach(it -> properties.put(it.name(), it));
         SortedSet<String> all = deployedViews.names(request.prefix(), request.after());
@@ -100,79 +101,69 @@ public final class EffectiveValueReads {
         List<RejectedValues> rejections = components.rejections();
         long bytes = 0;
         String last = "";
+        String next = null;
         for (String name : all) {
             if (stored.size() + declared.size() == request.limit() || bytes > PAGE_BYTES) {
-                return withOldValues(view, request, last).put("next", new PageCursor(state.revision(), last).toString());
+                next = new PageCursor(state.revision(), last).toString();
+                break;
             }
             Property property = properties.get(name);
             if (property != null) {
                 stored.add(view(property, request.environment(), rejections));
                 bytes += PublishedState.sizeBytes(property);
             } else {
-                ObjectNode other = deployedViews.view(name, request.environment());
-                addRejections(other, name, rejections);
-                declared.add(other);
-                bytes += name.length() + other.path("value").asText().length();
+                OriginView origin = deployedViews.used(name, request.environment());
+                declared.add(new EffectivePage.NotStored(name, origin, placesThatReject(name, rejections)));
+                bytes += name.length() + lengthOf(origin);
             }
             last = name;
         }
-        return withOldValues(view, request, null);
+        return new EffectivePage(node.status().identity().nodeId().value(), state.revision(), overrideResolver.ordinal(),
+                stored,
+                declared, fleet.followers().total().followers(), outdated(request, next == null ? null : last), next);
+    }
+
+    private static int lengthOf(@Nullable OriginView origin) {
+        ValueView content = origin instanceof OriginView.Found found ? found.content() : null;
+        return content == null || content.value() == null ? 0 : content.value().length();
     }
 
     /**
-     * Adds the names of this page of which this instance or its followers use an older value. They need not be stored any more.
+     * The names of this page of which this instance or its followers use an older value. They need not be stored any more.
      *
      * @param last null on the last page
      */
-    private ObjectNode withOldValues(ObjectNode view, PeerRequest.Effective request, @Nullable String last) {
+    private List<EffectivePage.Outdated> outdated(PeerRequest.Effective request, @Nullable String last) {
         String after = request.after();
         Predicate<String> isOnPage = name -> name.startsWith(request.prefix()) && (after == null || name.compareTo(after) > 0)
                 && (last == null || name.compareTo(last) <= 0);
         SortedMap<String, SortedSet<String>> own = outdatedValueFinder.find(isOnPage);
         SortedMap<String, Long> ofFollowers = fleet.followers().outdated().byName();
-        ArrayNode list = view.put("followers", fleet.followers().total().followers()).putArray("restartPending");
-        Stream.concat(own.keySet().stream(), ofFollowers.keySet().stream().filter(isOnPage)).sorted().distinct()
-                .forEach(name -> {
-                    ObjectNode application = list.addObject().put("name", name)
-                            .put("followers", ofFollowers.getOrDefault(name, 0L));
-                    own.getOrDefault(name, Collections.emptySortedSet()).forEach(application.putArray("places")::add);
-                });
-        return view;
+        return Stream.concat(own.keySet().stream(), ofFollowers.keySet().stream().filter(isOnPage)).sorted().distinct()
+                .map(name -> new EffectivePage.Outdated(name, ofFollowers.getOrDefault(name, 0L),
+                        List.copyOf(own.getOrDefault(name, Collections.emptySortedSet()))))
+                .toList();
     }
 
-    private ObjectNode view(Property property, boolean environment, List<RejectedValues> rejections) {
+    private EffectivePage.Stored view(Property property, boolean environment, List<RejectedValues> rejections) {
         String name = property.name();
         OverrideResolver.Winner winner = overrideResolver.winner(property, ParsedName.of(name).withoutProfile());
         boolean tried = overrideResolver.isTried(name);
-        boolean effective = !tried && overrideResolver.sees(property, winner);
-        ObjectNode view = EffectViews
-                .add(PropertyViews.current(property, names), usageReporter.of(name), usageAnalyzer.isOfInactiveProfile(name))
-                .put("effective", effective)
-                .put("protected", names.isProtected(name));
-        if (effective && addRejections(view, name, rejections)) {
-            view.put("effective", false);
-        }
-        if (view.has("ignoredBy") && !usageReporter.of(name).isUsed()) {
-            view.put("effective", false);
-        }
-        if (tried) {
-            view.put("tried", true);
-        }
-        if (tried || effective || winner.source() == null) {
-            // No source overrides it: the application does not use it because its name is protected or has another profile.
-            view.putNull("shadowedBy");
-            deployedViews.addDeployed(view, ParsedName.of(name).withoutProfile(), environment);
-        } else {
-            PropertyViews.addShadow(view, winner);
-            deployedViews.add((ObjectNode) view.get("shadowedBy"), ParsedName.of(winner.name()).withoutProfile(), environment);
-        }
-        return view;
+        boolean wins = !tried && overrideResolver.sees(property, winner);
+        var usage = usageReporter.of(name);
+        List<FailedPlace> rejectedBy = wins ? placesThatReject(name, rejections) : List.of();
+        boolean isIgnored = !usage.ignoredBy().isEmpty() && !usage.isUsed();
+        // If no source overrides it, the application does not use it because its name is protected or has another profile.
+        boolean isOverridden = !tried && !wins && winner.source() != null;
+        return new EffectivePage.Stored(PropertyViews.current(property, names),
+                EffectViews.usage(usage, usageAnalyzer.isOfInactiveProfile(name)).withShadow(null),
+                wins && rejectedBy.isEmpty() && !isIgnored, names.isProtected(name), rejectedBy, tried,
+                isOverridden ? deployedViews.shadow(winner, environment) : null,
+                isOverridden ? null : deployedViews.withoutStored(ParsedName.of(name).withoutProfile(), environment));
     }
 
-    /** Returns whether a place has rejected the present value of {@code name}. */
-    private static boolean addRejections(ObjectNode view, String name, List<RejectedValues> rejections) {
-        rejections.stream().flatMap(it -> Stream.ofNullable(it.among(List.of(name))))
-                .forEach(it -> view.withArray("rejectedBy").addObject().put("place", it.place()).put("reason", it.reason()));
-        return view.has("rejectedBy");
+    private static List<FailedPlace> placesThatReject(String name, List<RejectedValues> rejections) {
+        return rejections.stream().flatMap(it -> Stream.ofNullable(it.among(List.of(name))))
+                .map(it -> new FailedPlace(it.place(), it.reason())).toList();
     }
 }

@@ -9,11 +9,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.PropertyChange;
+import io.quarkiverse.raftconfig.api.applications.FailedStartsView;
 import io.quarkiverse.raftconfig.fleet.checks.model.ApplicationBuild;
 import io.quarkiverse.raftconfig.fleet.checks.model.BuildInstances;
 import io.quarkiverse.raftconfig.fleet.checks.model.FailedStarts;
@@ -26,7 +24,6 @@ import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
 import io.quarkiverse.raftconfig.properties.state.PropertyOwners;
 import io.quarkiverse.raftconfig.rest.access.Rights;
 import io.quarkiverse.raftconfig.rest.access.Rights.Right;
-import io.quarkiverse.raftconfig.rest.http.Json;
 
 /**
  * Shows one caller the failed starts of an application, the properties that may have caused them, and the steps that may help.
@@ -53,27 +50,21 @@ record FailedStartViews(ClientVisibleState state, Map<ApplicationBuild, BuildIns
         NONE
     }
 
-    ObjectNode view(FailedStarts failed) {
+    FailedStartsView view(FailedStarts failed) {
         InstanceStart latest = failed.latest();
         ApplicationBuild build = latest.build();
-        ObjectNode view = Json.object().put("application", build.application());
-        build.profiles().forEach(view.putArray("profiles")::add);
-        ArrayNode starts = view.putArray("starts");
-        failed.failures().forEach(start -> starts.addObject().put("node", start.node()).put("build", start.build().id())
-                .put("revision", start.revision()).put("at", Instant.ofEpochMilli(start.beganAtMillis()).toString())
-                .put("outcome", start.outcome().name().toLowerCase(Locale.ROOT)));
-        view.put("changedSinceFailure", hasChangedSince(latest, state));
-        failed.missing().forEach(name -> view.withArray("missing").add(name));
-        failed.invalid(state).stream().filter(it -> rights.mayRead(it.name())).forEach(it -> view.withArray("invalid")
-                .addObject().put("name", it.name()).put("secret", SecretClassifier.isStoredSecret(it, names)));
-        running.keySet().stream().filter(it -> it.application().equals(build.application())).map(ApplicationBuild::id)
-                .forEach(view.putArray("runningBuilds")::add);
+        List<FailedStartsView.Start> starts = failed.failures().stream()
+                .map(start -> new FailedStartsView.Start(start.node(), start.build().id(), start.revision(),
+                        Instant.ofEpochMilli(start.beganAtMillis()).toString(),
+                        start.outcome().name().toLowerCase(Locale.ROOT)))
+                .toList();
+        List<FailedStartsView.Invalid> invalid = failed.invalid(state).stream().filter(it -> rights.mayRead(it.name()))
+                .map(it -> new FailedStartsView.Invalid(it.name(), SecretClassifier.isStoredSecret(it, names))).toList();
+        List<String> runningBuilds = running.keySet().stream().filter(it -> it.application().equals(build.application()))
+                .map(ApplicationBuild::id).toList();
         InstanceStart good = failed.lastGood();
-        if (good != null) {
-            addChanges(view.putObject("lastGood").put("revision", good.revision()).put("build", good.build().id()), failed,
-                    good.revision());
-        }
-        return view;
+        return new FailedStartsView(build.application(), build.profiles(), starts, hasChangedSince(latest, state),
+                List.copyOf(failed.missing()), invalid, runningBuilds, good == null ? null : goodStart(failed, good));
     }
 
     /** Names that are protected on this node count too, because the application may have opened them. */
@@ -87,7 +78,8 @@ record FailedStartViews(ClientVisibleState state, Map<ApplicationBuild, BuildIns
         return build.profiles().isEmpty() ? state : state.narrowedTo(PropertyOwners.readWith(build.profiles().stream()));
     }
 
-    private void addChanges(ObjectNode view, FailedStarts failed, long goodRevision) {
+    private FailedStartsView.GoodStart goodStart(FailedStarts failed, InstanceStart good) {
+        long goodRevision = good.revision();
         ClientVisibleState history = stateFor(failed.latest().build(), state);
         String own = ParsedName.withProfile(failed.latest().build().application(), "");
         List<Suspect> all = failed.suspects(history);
@@ -98,26 +90,20 @@ record FailedStartViews(ClientVisibleState state, Map<ApplicationBuild, BuildIns
                         .thenComparing(it -> evidence(it, failed))
                         .thenComparing(it -> !it.name().startsWith(own)).thenComparing(this::isSecret))
                 .limit(CHANGES_MAX).toList();
-        ArrayNode changes = view.putArray("changes");
-        shown.forEach(it -> add(changes.addObject(), it, evidence(it, failed)));
         boolean isInHistory = goodRevision <= state.revision() && history.reaches(goodRevision);
-        view.put("complete", isInHistory && shown.size() == all.size());
-        ArrayNode prefixes = view.putArray("rollbackPrefixes");
-        if (isInHistory) {
-            rollbackPrefixes(shown, failed, invalid, own, history.differingFrom(goodRevision, name -> true).keySet()).stream()
-                    .filter(prefix -> rights.coverAll(Right.WRITE, prefix)).forEach(prefixes::add);
-        }
+        List<String> prefixes = !isInHistory ? List.of()
+                : rollbackPrefixes(shown, failed, invalid, own, history.differingFrom(goodRevision, name -> true).keySet())
+                        .stream()
+                        .filter(prefix -> rights.coverAll(Right.WRITE, prefix)).toList();
+        return new FailedStartsView.GoodStart(goodRevision, good.build().id(),
+                shown.stream().map(it -> change(it, evidence(it, failed))).toList(), isInHistory && shown.size() == all.size(),
+                prefixes);
     }
 
-    private static void add(ObjectNode change, Suspect suspect, Evidence evidence) {
-        change.put("name", suspect.name()).put("revision", suspect.lastChange().revision())
-                .put("by", suspect.lastChange().by()).put("at", suspect.lastChange().at().toString());
-        if (evidence != Evidence.NONE) {
-            change.put("evidence", evidence.name().toLowerCase(Locale.ROOT));
-        }
-        if (suspect.isUseUnknown()) {
-            change.put("useUnknown", true);
-        }
+    private static FailedStartsView.Change change(Suspect suspect, Evidence evidence) {
+        return new FailedStartsView.Change(suspect.name(), suspect.lastChange().revision(), suspect.lastChange().by(),
+                suspect.lastChange().at().toString(), evidence == Evidence.NONE ? "" : evidence.name().toLowerCase(Locale.ROOT),
+                suspect.isUseUnknown());
     }
 
     private Evidence evidence(Suspect suspect, FailedStarts failed) {

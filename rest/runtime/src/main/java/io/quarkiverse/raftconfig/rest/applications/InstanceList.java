@@ -10,9 +10,7 @@ import java.util.stream.Stream;
 
 import jakarta.ws.rs.core.Response.ResponseBuilder;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-
+import io.quarkiverse.raftconfig.api.applications.InstancesView;
 import io.quarkiverse.raftconfig.fleet.Fleet;
 import io.quarkiverse.raftconfig.fleet.MemberFleet;
 import io.quarkiverse.raftconfig.fleet.checks.model.ApplicationBuild;
@@ -24,12 +22,10 @@ import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.rest.access.Caller;
 import io.quarkiverse.raftconfig.rest.cluster.MembershipOperations;
 import io.quarkiverse.raftconfig.rest.http.ApiCall;
-import io.quarkiverse.raftconfig.rest.http.Json;
 import io.quarkiverse.raftconfig.rest.http.Problem;
 import io.quarkiverse.raftconfig.rest.http.RequestChecks;
 import io.quarkiverse.raftconfig.rest.http.RequestWorkers;
 import io.quarkiverse.raftconfig.rest.http.Responses;
-import io.quarkiverse.raftconfig.rest.properties.EffectViews;
 import io.smallrye.mutiny.Uni;
 
 /**
@@ -57,17 +53,15 @@ public record InstanceList(Fleet fleet, ApplicationBuild here) {
                 .map(answers -> Responses.ok(view(application, answers, members)));
     }
 
-    private ObjectNode view(String application, List<Instance> answers, Set<String> members) {
+    private InstancesView view(String application, List<Instance> answers, Set<String> members) {
         Set<String> missing = new TreeSet<>(members);
         answers.stream().filter(Instance::isMember).map(Instance::node).forEach(missing::remove);
         Stream<Instance> absent = missing.stream()
                 .map(it -> Instance.absent(it, ApplicationBuild.UNKNOWN, true, Instance.Support.SILENT));
-        ObjectNode view = Json.object().put("application", application);
-        ArrayNode list = view.putArray("instances");
-        Stream.concat(answers.stream(), absent).filter(it -> applicationOf(it).equals(application))
-                .sorted(Comparator.comparing(Instance::node)).forEach(it -> add(list.addObject(), it));
-        missing.forEach(view.putArray("missingMembers")::add);
-        return view;
+        return new InstancesView(application,
+                Stream.concat(answers.stream(), absent).filter(it -> applicationOf(it).equals(application))
+                        .sorted(Comparator.comparing(Instance::node)).map(InstanceList::view).toList(),
+                List.copyOf(missing));
     }
 
     /** A member that has not named its application most likely runs that of this one. */
@@ -75,38 +69,33 @@ public record InstanceList(Fleet fleet, ApplicationBuild here) {
         return (instance.isMember() && instance.build().isUnknown() ? here : instance.build()).application();
     }
 
-    private static void add(ObjectNode view, Instance instance) {
-        view.put("node", instance.node()).put("build", instance.build().id()).put("member", instance.isMember());
-        ServiceStatus service = instance.service();
-        if (service != null && !service.version().isEmpty()) {
-            view.put("version", service.version());
-        }
-        // From then on, its readiness is down on purpose.
-        if (instance.stage().compareTo(Departure.Stage.DRAINING) >= 0) {
-            view.put("health", "restarting");
-        } else if (service == null) {
-            addWithoutStatus(view, instance);
-        } else {
-            addHealth(view, service);
-        }
+    /** @param reason why it is unknown; otherwise empty */
+    private record Health(String word, String reason, List<String> downChecks) {
     }
 
-    private static void addHealth(ObjectNode view, ServiceStatus service) {
+    private static InstancesView.Instance view(Instance instance) {
+        ServiceStatus service = instance.service();
+        // From then on, its readiness is down on purpose.
+        Health health = instance.stage().compareTo(Departure.Stage.DRAINING) >= 0 ? new Health("restarting", "", List.of())
+                : service == null ? healthWithoutStatus(instance) : health(service);
+        return new InstancesView.Instance(instance.node(), instance.build().id(), instance.isMember(),
+                service == null ? "" : service.version(), health.word, health.reason, health.downChecks);
+    }
+
+    private static Health health(ServiceStatus service) {
         String state = service.state().name().toLowerCase(Locale.ROOT).replace('_', '-');
-        switch (service.state()) {
-            case READY, DOWN -> view.put("health", state);
-            case STARTING, NO_CHECKS, NO_ANSWER -> view.put("health", "unknown").put("reason", state);
-        }
-        EffectViews.addIfAny(view, "downChecks", service.downChecks());
+        return switch (service.state()) {
+            case READY, DOWN -> new Health(state, "", service.downChecks());
+            case STARTING, NO_CHECKS, NO_ANSWER -> new Health("unknown", state, service.downChecks());
+        };
     }
 
     /** The previous release also says that it is ready if it has no health checks, so only the opposite is known. */
-    private static void addWithoutStatus(ObjectNode view, Instance instance) {
+    private static Health healthWithoutStatus(Instance instance) {
         if (instance.health() == Instance.Health.NOT_READY) {
-            view.put("health", "down");
-        } else {
-            view.put("health", "unknown").put("reason",
-                    instance.support() == Instance.Support.SILENT ? "no-answer" : "earlier-version");
+            return new Health("down", "", List.of());
         }
+        return new Health("unknown", instance.support() == Instance.Support.SILENT ? "no-answer" : "earlier-version",
+                List.of());
     }
 }

@@ -15,6 +15,8 @@ import org.jspecify.annotations.Nullable;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
+import io.quarkiverse.raftconfig.api.applications.RestartRequest;
+import io.quarkiverse.raftconfig.api.applications.RestartView;
 import io.quarkiverse.raftconfig.cluster.node.MemberNode;
 import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
 import io.quarkiverse.raftconfig.fleet.Fleet;
@@ -74,7 +76,7 @@ public record RestartOperations(Fleet fleet, ApplicationBuild own, NameRules nam
     private Request read(ApiCall call) {
         ObjectNode body = call.json();
         RequestChecks checks = call.checks();
-        checks.knownFields(body, "", "acceptDowntime", "deadline", "next", "revision");
+        RestartRequest wanted = checks.read(body, RestartRequest.class);
         String application = call.get("application");
         if (application == null && !isEmbedded()) {
             checks.addViolation("application", "is required, because this store is for several applications");
@@ -90,12 +92,12 @@ public record RestartOperations(Fleet fleet, ApplicationBuild own, NameRules nam
         if (next != null && progress == null) {
             checks.addViolation("next", "must be the next of the previous step, from a member with the same version");
         }
-        var terms = new RestartRules.Terms(body.path("acceptDowntime").booleanValue(), deadline(body, checks).toMillis(),
+        var terms = new RestartRules.Terms(wanted.acceptDowntime(), deadline(body, checks).toMillis(),
                 fleet.node().limits().goodStart().toMillis());
         RequestTimeout timeout = call.timeout();
         call.throwIfInvalid();
         return new Request(Caller.of(call), Objects.requireNonNullElse(application, own.application()),
-                body.has("revision") ? body.path("revision").longValue() : null, progress, terms, timeout);
+                wanted.revision(), progress, terms, timeout);
     }
 
     private static Duration deadline(ObjectNode body, RequestChecks checks) {
@@ -125,7 +127,7 @@ public record RestartOperations(Fleet fleet, ApplicationBuild own, NameRules nam
         request.caller.requireWriteBelow(lacksOwnProperties ? "" : ParsedName.withProfile(application, ""));
     }
 
-    private CompletionStage<ObjectNode> step(Request request, MemberStatus status, Executor workers) {
+    private CompletionStage<RestartView> step(Request request, MemberStatus status, Executor workers) {
         long revision = Objects.requireNonNullElse(request.revision, status.revision());
         if (request.progress == null && revision > status.revision()) {
             throw Problem.invalid("revision", "must not be later than the revision of the store, " + status.revision());
@@ -154,16 +156,15 @@ public record RestartOperations(Fleet fleet, ApplicationBuild own, NameRules nam
         };
     }
 
-    private CompletionStage<ObjectNode> view(Request request, RestartCoordinator.Result result) {
+    private CompletionStage<RestartView> view(Request request, RestartCoordinator.Result result) {
         FailedStarts failed = result.failedStarts();
         if (request.progress == null && failed == null && result.group().instances().isEmpty()) {
             CodedReason reason = ReasonCode.NOTHING_TO_RESTART.of("No instance of the application "
                     + RequestChecks.printable(request.application) + " runs. A job is not an instance");
             throw Problem.notFound(reason.message()).because(reason);
         }
-        ObjectNode view = RestartViews.view(result);
-        return failed == null ? CompletableFuture.completedFuture(view)
-                : RunningInstances.of(fleet).map(running -> view.<ObjectNode> set("failedStart",
+        return failed == null ? CompletableFuture.completedFuture(RestartViews.view(result, null))
+                : RunningInstances.of(fleet).map(running -> RestartViews.view(result,
                         new FailedStartViews(fleet.node().state().visible(), running.census().builds(), names,
                                 request.caller.rights()).view(failed)))
                         .subscribeAsCompletionStage();

@@ -1,17 +1,17 @@
 package io.quarkiverse.raftconfig.rest.applications;
 
+import java.util.List;
+
 import jakarta.ws.rs.core.Response.ResponseBuilder;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.api.applications.SchemaView;
 import io.quarkiverse.raftconfig.fleet.checks.model.SchemaDescription;
 import io.quarkiverse.raftconfig.rest.access.Caller;
 import io.quarkiverse.raftconfig.rest.http.ApiCall;
-import io.quarkiverse.raftconfig.rest.http.Json;
 import io.quarkiverse.raftconfig.rest.http.ReasonViews;
 import io.quarkiverse.raftconfig.rest.http.Responses;
-import io.quarkiverse.raftconfig.rest.properties.EffectViews;
 import io.quarkiverse.raftconfig.runtime.schema.ConstraintDetails;
 import io.quarkiverse.raftconfig.runtime.schema.DeclaredValueValidator;
 import io.quarkiverse.raftconfig.runtime.usage.UsageReporter;
@@ -23,39 +23,23 @@ public record SchemaReads(UsageReporter usageReporter, DeclaredValueValidator va
     public Uni<ResponseBuilder> read(ApiCall call) {
         Caller.of(call).requireAny();
         call.throwIfInvalid();
-        return Uni.createFrom().item(Responses.ok(view(usageReporter.schema().fingerprint(), usageReporter.describe(values))));
+        return Uni.createFrom()
+                .item(Responses.ok(view(usageReporter.schema().fingerprint(), usageReporter.describe(values), null, null)));
     }
 
-    static ObjectNode view(String fingerprint, SchemaDescription description) {
-        ObjectNode view = Json.object().put("fingerprint", fingerprint);
-        ArrayNode declarations = view.putArray("declarations");
-        description.declarations().forEach(it -> add(declarations.addObject(), it));
-        if (description.live() != null) {
-            description.live().forEach(view.putArray("live")::add);
-        }
-        ArrayNode mappings = view.putArray("mappings");
-        description.mappings()
-                .forEach(it -> mappings.addObject().put("prefix", it.prefix()).put("declaredBy", it.declaredBy()));
-        return view;
+    static SchemaView view(String fingerprint, SchemaDescription description, @Nullable String build,
+            @Nullable List<SchemaView.Deployed> deployed) {
+        return new SchemaView(fingerprint, description.declarations().stream().map(SchemaReads::view).toList(),
+                description.live() == null ? null : List.copyOf(description.live()),
+                description.mappings().stream().map(it -> new SchemaView.Mapping(it.prefix(), it.declaredBy())).toList(),
+                build, deployed);
     }
 
-    private static void add(ObjectNode view, SchemaDescription.Declared declared) {
-        view.put("name", declared.name())
-                .put("type", declared.type())
-                .put("allowed", declared.allowed())
-                .put("optional", declared.isOptional())
-                .put("effect", declared.effect().toString())
-                .put("declaredBy", declared.declaredBy())
-                .put("secret", declared.isSecret());
-        if (declared.isOtherName()) {
-            view.put("otherName", true);
-        }
-        if (!declared.valueType().isEmpty()) {
-            view.set("valueType", ReasonViews.nested(declared.valueType()));
-        }
-        declared.constraints().forEach(view.putArray("constraints")::add);
-        declared.constraints().stream().map(ConstraintDetails::of).map(ReasonViews::nested)
-                .forEach(view.putArray("constraintDetails")::add);
-        EffectViews.addIfAny(view, "values", declared.values());
+    private static SchemaView.Declaration view(SchemaDescription.Declared declared) {
+        return new SchemaView.Declaration(declared.name(), declared.type(), declared.allowed(), declared.isOptional(),
+                declared.effect().toString(), declared.declaredBy(), declared.isSecret(), declared.isOtherName(),
+                ReasonViews.nested(declared.valueType()), declared.constraints(),
+                declared.constraints().stream().map(ConstraintDetails::of).map(ReasonViews::nested).toList(),
+                declared.values());
     }
 }

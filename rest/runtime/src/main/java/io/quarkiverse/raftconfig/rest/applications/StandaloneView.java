@@ -4,10 +4,8 @@ import java.util.Objects;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-
 import io.quarkiverse.raftconfig.Property;
+import io.quarkiverse.raftconfig.api.applications.StandaloneFileView;
 import io.quarkiverse.raftconfig.compat.QuarkusCompat;
 import io.quarkiverse.raftconfig.fleet.checks.model.ApplicationBuild;
 import io.quarkiverse.raftconfig.fleet.checks.model.CheckRequest;
@@ -17,7 +15,6 @@ import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.secrets.SecretClassifier;
 import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
-import io.quarkiverse.raftconfig.rest.http.Json;
 
 /** Builds the JSON for the file with which an application leaves the store, with the values of {@code state}. */
 record StandaloneView(ApplicationBuild build, ClientVisibleState state, NameRules names) {
@@ -39,16 +36,13 @@ record StandaloneView(ApplicationBuild build, ClientVisibleState state, NameRule
                 .filter(property -> file.variables().containsKey(it.getKey()) || !isSecret(property)).isPresent());
     }
 
-    ObjectNode of(StandaloneValues file) {
-        ObjectNode view = Json.object().put("build", build.id()).put("revision", state.revision())
-                .put("profile", file.profile()).put("ordinal", file.ordinal());
-        ArrayNode properties = view.putArray("properties");
-        file.lines(name -> QuarkusCompat.CURRENT.escaped(Objects.requireNonNull(state.find(name)).value()))
-                .forEach((name, text) -> properties.addObject().put("name", name).put("value", text));
-        ArrayNode secrets = view.putArray("secrets");
-        file.variables().forEach((name, variable) -> secrets.addObject().put("name", name).put("variable", variable));
-        ArrayNode differences = view.putArray("differences");
-        file.differences().forEach((name, reason) -> differences.addObject().put("name", name).put("reason", reason));
-        return view;
+    StandaloneFileView of(StandaloneValues file) {
+        var lines = file.lines(name -> QuarkusCompat.CURRENT.escaped(Objects.requireNonNull(state.find(name)).value()));
+        return new StandaloneFileView(build.id(), state.revision(), file.profile(), file.ordinal(),
+                lines.entrySet().stream().map(it -> new StandaloneFileView.Line(it.getKey(), it.getValue())).toList(),
+                file.variables().entrySet().stream().map(it -> new StandaloneFileView.Secret(it.getKey(), it.getValue()))
+                        .toList(),
+                file.differences().entrySet().stream().map(it -> new StandaloneFileView.Difference(it.getKey(), it.getValue()))
+                        .toList());
     }
 }

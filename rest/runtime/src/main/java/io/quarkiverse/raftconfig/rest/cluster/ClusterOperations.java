@@ -5,6 +5,9 @@ import jakarta.ws.rs.core.Response.ResponseBuilder;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
+import io.quarkiverse.raftconfig.api.cluster.ClusterRequests;
+import io.quarkiverse.raftconfig.api.cluster.ClusterResults;
+import io.quarkiverse.raftconfig.api.json.JsonRecords;
 import io.quarkiverse.raftconfig.cluster.node.MemberNode;
 import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
@@ -13,7 +16,6 @@ import io.quarkiverse.raftconfig.cluster.ports.PeerRequest;
 import io.quarkiverse.raftconfig.raft.NodeId;
 import io.quarkiverse.raftconfig.rest.access.Caller;
 import io.quarkiverse.raftconfig.rest.http.ApiCall;
-import io.quarkiverse.raftconfig.rest.http.Json;
 import io.quarkiverse.raftconfig.rest.http.Problem;
 import io.quarkiverse.raftconfig.rest.http.RequestTimeout;
 import io.quarkiverse.raftconfig.rest.http.RequestWorkers;
@@ -36,7 +38,7 @@ public final class ClusterOperations {
         Caller.of(call).requireAdmin();
         MemberNode member = MembershipOperations.requireMember(node);
         RequestTimeout timeout = call.timeout();
-        NodeId to = node(call, "to");
+        NodeId to = node(call, ClusterRequests.Transfer.class);
         return Caller.of(call).audited("transfer the leadership to " + to, Uni.createFrom()
                 .item(() -> voter(to, member.status()))
                 // The membership that this node knows may be outdated.
@@ -47,14 +49,14 @@ public final class ClusterOperations {
                         .outcomeOf(node,
                                 () -> member.askLeader(new PeerRequest.Transfer(timeout.leftMillis(), voter),
                                         OnHungDisk.GIVE_UP)))
-                .map(done -> Responses.ok(Json.object().put("to", to.value()))));
+                .map(done -> Responses.ok(new ClusterRequests.Transfer(to.value()))));
     }
 
     /** Handles {@code {"nodeId": "b"}} on any node. */
     public Uni<ResponseBuilder> takeSnapshot(ApiCall call) {
         Caller.of(call).requireAdmin();
         RequestTimeout timeout = call.timeout();
-        NodeId named = node(call, "nodeId");
+        NodeId named = node(call, ClusterRequests.Snapshot.class);
         if (!MembershipOperations.requireMember(node).status().membership().names(named)) {
             throw Problem.conflict("There is no member " + named + ". This is node " + node.status().identity().nodeId());
         }
@@ -65,18 +67,18 @@ public final class ClusterOperations {
     }
 
     /** Takes one of this node. */
-    public Uni<ObjectNode> takeSnapshot(long timeoutMillis) {
+    public Uni<ClusterResults.SnapshotTaken> takeSnapshot(long timeoutMillis) {
         MemberNode member = MembershipOperations.requireMember(node);
         return RequestWorkers.outcomeOf(node, () -> member.takeSnapshot(timeoutMillis))
-                .map(last -> Json.object().put("nodeId", node.status().identity().nodeId().value())
-                        .put("snapshotIndex", last.index()).put("snapshotTerm", last.term()));
+                .map(last -> new ClusterResults.SnapshotTaken(node.status().identity().nodeId().value(), last.index(),
+                        last.term()));
     }
 
     /** Handles {@code {"level": 9}} on any node. */
     public Uni<ResponseBuilder> raiseFeatureLevel(ApiCall call) {
         Caller.of(call).requireAdmin();
         ObjectNode body = call.json();
-        call.checks().knownFields(body, "", "level");
+        call.checks().knownFields(body, "", ClusterRequests.FeatureLevel.class);
         JsonNode value = body.path("level");
         int level = value.canConvertToExactIntegral() && value.canConvertToInt() ? value.intValue() : 0;
         if (level < 1) {
@@ -94,14 +96,14 @@ public final class ClusterOperations {
                     if (now > level) {
                         throw Problem.conflict("The cluster is at feature level " + now + ", which never falls");
                     }
-                    return Responses.ok(Json.object().put("featureLevel", now));
+                    return Responses.ok(new ClusterResults.FeatureLevelRaised(now));
                 }));
     }
 
     /** Handles {@code {}} on any member. */
     public Uni<ResponseBuilder> encryptSecrets(ApiCall call) {
         Caller.of(call).requireAdmin();
-        call.checks().knownFields(call.json(), "");
+        call.checks().noFields(call.json());
         boolean acceptsUnreadable = call.oneOf("unreadable", "accept") != null;
         RequestTimeout timeout = call.timeout();
         call.throwIfInvalid();
@@ -109,13 +111,14 @@ public final class ClusterOperations {
         return Caller.of(call)
                 .audited("encrypt the stored secrets",
                         client.encryptStoredSecrets(Caller.of(call).name(), acceptsUnreadable, timeout.left()))
-                .map(done -> Responses.ok(Json.object().put("encrypted", done.count()).put("revision", done.revision())));
+                .map(done -> Responses.ok(new ClusterResults.SecretsEncrypted(done.count(), done.revision())));
     }
 
-    /** Reads a body that names one node in {@code field}, so that the operation can't affect another node by mistake. */
-    private static NodeId node(ApiCall call, String field) {
+    /** Reads a body whose only field names a node, so that the operation can't affect another node by mistake. */
+    private static NodeId node(ApiCall call, Class<? extends Record> type) {
         ObjectNode body = call.json();
-        call.checks().knownFields(body, "", field);
+        call.checks().knownFields(body, "", type);
+        String field = JsonRecords.fieldNames(type).getFirst();
         String name = call.checks().nodeId(field, body.path(field).asText());
         call.throwIfInvalid();
         return new NodeId(name);

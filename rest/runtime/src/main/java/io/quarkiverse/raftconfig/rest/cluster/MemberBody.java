@@ -10,6 +10,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
+import io.quarkiverse.raftconfig.api.cluster.ClusterRequests;
 import io.quarkiverse.raftconfig.cluster.ports.WantedMember;
 import io.quarkiverse.raftconfig.rest.http.RequestChecks;
 
@@ -22,7 +23,7 @@ record MemberBody(String id, WantedMember wanted) {
 
     /** Reads all wanted members. */
     static List<MemberBody> readAll(ObjectNode json, RequestChecks checks) {
-        checks.knownFields(json, "", "members");
+        checks.knownFields(json, "", ClusterRequests.Members.class);
         List<MemberBody> members = new ArrayList<>();
         if (json.get("members") instanceof ArrayNode list) {
             list.forEach(it -> members.add(read(it, "members[" + members.size() + "]", checks)));
@@ -48,7 +49,7 @@ record MemberBody(String id, WantedMember wanted) {
             return new MemberBody("", new WantedMember(null, true));
         }
         String prefix = path.isEmpty() ? "" : path + ".";
-        checks.knownFields(object, prefix, "address", "id", "voter");
+        checks.knownFields(object, prefix, ClusterRequests.Member.class);
         String address = checks.matching(ADDRESS, prefix + "address", checks.text(object.get("address"), prefix + "address"),
                 "must be host:port with a port from 1 to 65535, and an IPv6 address in brackets");
         JsonNode voter = object.get("voter");

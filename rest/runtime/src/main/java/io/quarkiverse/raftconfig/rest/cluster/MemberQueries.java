@@ -2,8 +2,6 @@ package io.quarkiverse.raftconfig.rest.cluster;
 
 import java.util.function.Supplier;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
-
 import io.quarkiverse.raftconfig.cluster.node.MemberNode;
 import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.cluster.ports.PeerRequest;
@@ -22,16 +20,18 @@ public final class MemberQueries {
     /**
      * @param id of the member, as in the path of a request
      * @param here the answer if this node is that member
+     * @return JSON. That of another member is passed on as it is, because it may have another version
      */
-    public static Uni<ObjectNode> of(Node node, String id, PeerRequest.ToApplication question, Supplier<Uni<ObjectNode>> here) {
+    public static Uni<byte[]> of(Node node, String id, PeerRequest.ToApplication question,
+            Supplier<Uni<? extends Record>> here) {
         if (node.status().identity().nodeId().value().equals(id)) {
-            return here.get();
+            return here.get().map(view -> Json.bytes(view));
         }
         if (!(node instanceof MemberNode member) || !NodeId.isValid(id)
                 || !member.status().membership().names(new NodeId(id))) {
             throw Problem.notFound("There is no member " + RequestChecks.printable(id));
         }
         return RequestWorkers.outcomeOf(node, () -> member.askApplication(new NodeId(id), question))
-                .map(json -> Json.readObject(json.toArray()));
+                .map(json -> json.toArray());
     }
 }

@@ -1,5 +1,6 @@
 package io.quarkiverse.raftconfig.rest.cluster;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -9,9 +10,7 @@ import java.util.function.Function;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.Response.ResponseBuilder;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-
+import io.quarkiverse.raftconfig.api.cluster.ClusterResults;
 import io.quarkiverse.raftconfig.cluster.node.MemberNode;
 import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
@@ -55,7 +54,7 @@ public final class MembershipOperations {
         if (!(node.status() instanceof MemberStatus status)) {
             return Uni.createFrom().item(Responses.ok(MembershipViews.empty()).header("ETag", ETags.of(0)));
         }
-        return Uni.createFrom().item(Responses.ok(MembershipViews.whole(status))
+        return Uni.createFrom().item(Responses.ok(MembershipViews.whole(status, null))
                 .header("ETag", ETags.of(status.committedMembershipIndex())));
     }
 
@@ -177,19 +176,18 @@ public final class MembershipOperations {
             case NOT_SEEN -> Problem.of(failure).response();
             case DONE -> done(change, now.membershipIndex(), now);
             case CATCHING_UP, JOINT -> Response.status(202).type(MediaTypes.JSON)
-                    .entity(Json.bytes(MembershipViews.whole(now).put("progress",
-                            progress == MembershipChangeProgress.JOINT ? "joint" : "catching-up")))
+                    .entity(Json.bytes(
+                            MembershipViews.whole(now, progress == MembershipChangeProgress.JOINT ? "joint" : "catching-up")))
                     // The path of GET /members, which shows the progress.
                     .header("Location", call.path().replaceFirst("/members(/[^/]*)?/?$", "/members"));
         };
     }
 
     private static ResponseBuilder done(MembershipRequest change, long index, MemberStatus now) {
-        ObjectNode view = Json.object().put("index", index);
-        ArrayNode list = view.putArray("members");
+        List<ClusterResults.Member> members = new ArrayList<>();
         SortedMap<NodeId, String> known = now.membership().addresses();
-        change.members().forEach((id, member) -> list.addObject().put("id", id.value())
-                .put("address", member.address() == null ? known.get(id) : member.address()).put("voter", member.voter()));
-        return Responses.ok(view).header("ETag", ETags.of(index));
+        change.members().forEach((id, member) -> members.add(new ClusterResults.Member(id.value(),
+                member.address() == null ? known.get(id) : member.address(), member.voter())));
+        return Responses.ok(new ClusterResults.MembersChanged(index, members)).header("ETag", ETags.of(index));
     }
 }

@@ -1,15 +1,16 @@
 package io.quarkiverse.raftconfig.rest.cluster;
 
+import java.util.ArrayList;
+import java.util.List;
+
 import org.jspecify.annotations.Nullable;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-
+import io.quarkiverse.raftconfig.api.cluster.MembersView;
+import io.quarkiverse.raftconfig.api.cluster.ProgressView;
 import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
 import io.quarkiverse.raftconfig.raft.CatchUpProgress;
 import io.quarkiverse.raftconfig.raft.Membership;
 import io.quarkiverse.raftconfig.raft.ReplicaId;
-import io.quarkiverse.raftconfig.rest.http.Json;
 
 /** The JSON of the membership. */
 final class MembershipViews {
@@ -17,61 +18,45 @@ final class MembershipViews {
     }
 
     /** The latest membership with the state of each member, and the committed one. */
-    static ObjectNode whole(MemberStatus status) {
-        ObjectNode view = membership(status.membership(), status.membershipIndex(), status);
-        view.put("changing", status.changing());
-        view.set("committed", membership(status.committedMembership(), status.committedMembershipIndex(), null));
-        return view;
+    static MembersView whole(MemberStatus status, @Nullable String progress) {
+        return new MembersView(membership(status.membership(), status.membershipIndex(), status), status.changing(),
+                membership(status.committedMembership(), status.committedMembershipIndex(), null), progress);
     }
 
     /** As {@link #whole}, for a follower, which knows no members. */
-    static ObjectNode empty() {
-        return membership(Membership.BLANK, 0, null).put("changing", false).set("committed",
-                membership(Membership.BLANK, 0, null));
+    static MembersView empty() {
+        MembersView.Membership blank = membership(Membership.BLANK, 0, null);
+        return new MembersView(blank, false, blank, null);
     }
 
     /** @param status for the state of each member; null to leave it out */
-    static ObjectNode membership(Membership membership, long index, @Nullable MemberStatus status) {
-        ObjectNode view = Json.object().put("index", index).put("joint", membership.isJoint());
-        ArrayNode list = view.putArray("members");
+    static MembersView.Membership membership(Membership membership, long index, @Nullable MemberStatus status) {
+        List<MembersView.Member> members = new ArrayList<>();
         for (ReplicaId replica : membership.replicas()) {
-            ObjectNode member = list.addObject().put("id", replica.node().value())
-                    .put("storageId", replica.storage().toString())
-                    .put("address", membership.addresses().get(replica.node()))
-                    .put("voter", membership.voters().contains(replica));
-            if (membership.isJoint()) {
-                member.put("oldVoter", membership.oldVoters().contains(replica));
-            }
-            if (status != null) {
-                addState(member, replica, status);
-            }
+            members.add(new MembersView.Member(replica.node().value(), replica.storage().toString(),
+                    membership.addresses().get(replica.node()), membership.voters().contains(replica),
+                    membership.isJoint() ? membership.oldVoters().contains(replica) : null,
+                    status == null ? null : isConnected(replica, status), status == null ? null : progress(replica, status)));
         }
-        return view;
+        return new MembersView.Membership(index, membership.isJoint(), members);
+    }
+
+    private static boolean isConnected(ReplicaId replica, MemberStatus status) {
+        return replica.equals(status.identity().replica()) || replica.equals(status.connected().get(replica.node()));
     }
 
     /** Values that only the leader knows are null on other nodes, and for a replica with another data directory. */
-    private static void addState(ObjectNode member, ReplicaId replica, MemberStatus status) {
-        boolean isSelf = replica.equals(status.identity().replica());
-        boolean leads = isSelf && replica.node().equals(status.leader());
-        member.put("connected", isSelf || replica.equals(status.connected().get(replica.node())));
-        progress(member, leads ? status.lastLogIndex() : status.matchIndexes().getOrDefault(replica, -1L),
-                status.lastLogIndex());
-        catchUp(member, status.catchUp().get(replica.node()));
+    private static ProgressView progress(ReplicaId replica, MemberStatus status) {
+        boolean leads = replica.equals(status.identity().replica()) && replica.node().equals(status.leader());
+        return progress(leads ? status.lastLogIndex() : status.matchIndexes().getOrDefault(replica, -1L), status.lastLogIndex(),
+                status.catchUp().get(replica.node()));
     }
 
-    static void progress(ObjectNode view, long matchIndex, long lastLogIndex) {
-        if (matchIndex < 0) {
-            view.putNull("matchIndex").putNull("lag");
-        } else {
-            view.put("matchIndex", matchIndex).put("lag", Math.max(0, lastLogIndex - matchIndex));
-        }
-    }
-
-    static void catchUp(ObjectNode view, @Nullable CatchUpProgress catchUp) {
-        if (catchUp == null) {
-            view.putNull("catchUp");
-        } else {
-            view.putObject("catchUp").put("round", catchUp.round()).put("entriesBehind", catchUp.entriesBehind());
-        }
+    /** @param matchIndex negative if it is not known */
+    static ProgressView progress(long matchIndex, long lastLogIndex, @Nullable CatchUpProgress catchUp) {
+        ProgressView.CatchUp round = catchUp == null ? null
+                : new ProgressView.CatchUp(catchUp.round(), catchUp.entriesBehind());
+        return matchIndex < 0 ? new ProgressView(null, null, round)
+                : new ProgressView(matchIndex, Math.max(0, lastLogIndex - matchIndex), round);
     }
 }

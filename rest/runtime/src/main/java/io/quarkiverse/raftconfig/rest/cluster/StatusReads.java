@@ -1,5 +1,7 @@
 package io.quarkiverse.raftconfig.rest.cluster;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -10,9 +12,7 @@ import jakarta.ws.rs.core.Response.ResponseBuilder;
 
 import org.jspecify.annotations.Nullable;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-
+import io.quarkiverse.raftconfig.api.cluster.StatusView;
 import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.cluster.ports.DegradedStatus;
 import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
@@ -34,7 +34,6 @@ import io.quarkiverse.raftconfig.raft.RaftSettings;
 import io.quarkiverse.raftconfig.raft.ReplicaId;
 import io.quarkiverse.raftconfig.rest.access.Caller;
 import io.quarkiverse.raftconfig.rest.http.ApiCall;
-import io.quarkiverse.raftconfig.rest.http.Json;
 import io.quarkiverse.raftconfig.rest.http.RequestWorkers;
 import io.quarkiverse.raftconfig.rest.http.Responses;
 import io.quarkiverse.raftconfig.runtime.schema.Schema;
@@ -79,13 +78,8 @@ public final class StatusReads {
 
     public Uni<ResponseBuilder> read(ApiCall call) {
         Caller.of(call).requireAny();
-        return view().map(view -> Responses.ok(withReadablePasswords(view, Caller.of(call))));
-    }
-
-    private ObjectNode withReadablePasswords(ObjectNode view, Caller caller) {
-        readablePasswords.in(node.state().visible()).stream().filter(caller::mayRead)
-                .forEach(name -> view.withObjectProperty("secrets").withArrayProperty("readablePasswords").add(name));
-        return view;
+        return view(readablePasswords.in(node.state().visible()).stream().filter(Caller.of(call)::mayRead).toList())
+                .map(Responses::ok);
     }
 
     /** @param id of the member whose status is shown */
@@ -95,13 +89,18 @@ public final class StatusReads {
                 .map(Responses::ok);
     }
 
+    /** For any caller, so it names no property. */
+    public Uni<StatusView> view() {
+        return view(List.of());
+    }
+
     /** Completes without {@code freeBytes} if the disk does not respond. */
-    public Uni<ObjectNode> view() {
+    private Uni<StatusView> view(List<String> passwords) {
         return RequestWorkers
                 .outcomeOf(node,
                         () -> freeBytes().completeOnTimeout(Optional.empty(), node.limits().freeSpaceMillis(),
                                 TimeUnit.MILLISECONDS))
-                .map(bytes -> view(node.status(), node.state(), bytes.orElse(null)));
+                .map(bytes -> view(node.status(), node.state(), bytes.orElse(null), passwords));
     }
 
     /** Requests share one measurement, so that a disk that hangs blocks only one worker. */
@@ -112,91 +111,55 @@ public final class StatusReads {
         return freeBytes.copy();
     }
 
-    /** Both roles have the same fields. Those that only a member knows are empty here, and {@link #fillIn} sets them. */
-    private ObjectNode view(NodeStatus status, PublishedState state, @Nullable Long freeBytes) {
-        ClusterId cluster = status.identity().clusterId();
-        ObjectNode view = Json.object()
-                .put("nodeId", status.identity().nodeId().value())
-                .put("clusterId", cluster == null ? null : cluster.toString())
-                .put("storageId", status.identity().storageId().toString())
-                .put("role", status.role().name())
-                .put("term", 0)
-                .putNull("leader")
-                .put("commitIndex", status.commitIndex())
-                .put("lastApplied", status.lastApplied())
-                .put("lastLogIndex", status.lastApplied())
-                .put("snapshotIndex", 0)
-                .put("revision", state.revision())
-                .put("version", version.text())
-                .put("featureLevel", status.featureLevel())
-                .put("newestFeatureLevel", FeatureLevel.NEWEST)
-                .put("schema", schema.fingerprint())
-                .put("restartPending", outdatedValueFinder.find(name -> true).size())
-                .put("caughtUp", status.caughtUp())
-                .put("reachableVoters", 0)
-                .put("stopping", status.stopping())
-                .putNull("degraded")
-                .putNull("wayOut")
-                .put("place", MembershipStatus.BLANK.name())
-                .put("waitingFor", status.waitingFor());
-        components.rejections().stream().map(RejectedValues::description).forEach(view.putArray("stale")::add);
-        limits.durability().missingSettings(status).forEach(view.putArray("missingSettings")::add);
-        if (settings.startupValues() != null) {
-            view.put("startupValues", settings.startupValues());
-        }
-        if (settings.storeName() != null) {
-            view.put("storeName", settings.storeName());
-        }
-        if (!node.isFollower() && (settings.allowsWebhooks() || node.state().visible().hasWebhooks())) {
-            view.put("webhooks", true);
-        }
-        ObjectNode application = view.putObject("application").put("name", settings.application()).put("color",
-                settings.color());
-        settings.profiles().forEach(application.putArray("profiles")::add);
-        view.set("membership", membership(Membership.BLANK, 0));
-        view.set("committedMembership", membership(Membership.BLANK, 0));
-        view.put("changingMembership", false);
-        view.putObject("disk").put("logBytes", 0).put("logBytesMax", RaftSettings.DEFAULTS.logBytesMax())
-                .put("stateBytes", state.sizeBytes()).put("stateBytesMax", limits.store().bytes()).put("freeBytes", freeBytes);
-        view.set("secrets", secrets());
-        if (status instanceof FollowerStatus follower) {
-            view.put("ageMillis", follower.ageMillis());
-        }
-        FeedFrame.Report followers = fleet.followers().total();
-        view.putObject("followers").put("count", followers.followers())
-                .put("lowestRevision", followers.followers() == 0 ? null : followers.lowestRevision())
-                .put("restartPending", fleet.followers().outdated().instances());
-        view.put("peersInPlainText", 0).putArray("peers");
-        if (status instanceof MemberStatus member) {
-            fillIn(view, member);
-        }
-        return view;
+    /** What only a member knows. A follower has the same fields, and they are empty. */
+    private record OfMember(long term, @Nullable String leader, long lastLogIndex, long snapshotIndex, long reachableVoters,
+            @Nullable String degraded, @Nullable String wayOut, MembershipStatus place, StatusView.Membership membership,
+            StatusView.Membership committed, boolean isChanging, long logBytes, int peersInPlainText,
+            List<StatusView.Peer> peers) {
     }
 
-    private static void fillIn(ObjectNode view, MemberStatus status) {
+    private static OfMember ofMember(NodeStatus any) {
+        if (!(any instanceof MemberStatus status)) {
+            StatusView.Membership blank = membership(Membership.BLANK, 0);
+            return new OfMember(0, null, any.lastApplied(), 0, 0, null, null, MembershipStatus.BLANK, blank, blank, false, 0, 0,
+                    List.of());
+        }
         NodeId leader = status.leader();
-        view.put("term", status.term())
-                .put("leader", leader == null ? null : leader.value())
-                .put("lastLogIndex", status.lastLogIndex())
-                .put("snapshotIndex", status.snapshotIndex())
-                .put("reachableVoters", status.reachableVoters())
-                .put("degraded", status.degraded())
-                .put("wayOut", wayOut(status))
-                .put("place", status.membershipStatus().name())
-                .put("changingMembership", status.changing())
-                .put("peersInPlainText", status.inPlainText().size());
-        view.set("membership", membership(status.membership(), status.membershipIndex()));
-        view.set("committedMembership", membership(status.committedMembership(), status.committedMembershipIndex()));
-        view.withObjectProperty("disk").put("logBytes", status.logBytes());
-        view.set("peers", peers(status));
+        return new OfMember(status.term(), leader == null ? null : leader.value(), status.lastLogIndex(),
+                status.snapshotIndex(),
+                status.reachableVoters(), status.degraded(), wayOut(status), status.membershipStatus(),
+                membership(status.membership(), status.membershipIndex()),
+                membership(status.committedMembership(), status.committedMembershipIndex()), status.changing(),
+                status.logBytes(),
+                status.inPlainText().size(), peers(status));
     }
 
-    private ObjectNode secrets() {
-        PublishedState state = node.state();
-        ObjectNode view = Json.object().put("key", encryption.keyId()).put("unprotected", encryption.unprotected(state));
-        ArrayNode missing = view.putArray("missingKeys");
-        encryption.missingKeys(state).forEach(missing::add);
-        return view.put("problem", encryption.problem(state));
+    private StatusView view(NodeStatus status, PublishedState state, @Nullable Long freeBytes, List<String> passwords) {
+        ClusterId cluster = status.identity().clusterId();
+        OfMember member = ofMember(status);
+        List<String> stale = components.rejections().stream().map(RejectedValues::description).toList();
+        boolean hasWebhooks = !node.isFollower() && (settings.allowsWebhooks() || state.visible().hasWebhooks());
+        var application = new StatusView.Application(settings.application(), settings.color(), settings.profiles());
+        var space = new StatusView.Disk(member.logBytes, RaftSettings.DEFAULTS.logBytesMax(), state.sizeBytes(),
+                limits.store().bytes(), freeBytes);
+        var secrets = new StatusView.Secrets(encryption.keyId(), encryption.unprotected(state),
+                List.copyOf(encryption.missingKeys(state)), encryption.problem(state), passwords);
+        StatusView.Age age = status instanceof FollowerStatus follower ? new StatusView.Age(follower.ageMillis()) : null;
+        return new StatusView(status.identity().nodeId().value(), cluster == null ? null : cluster.toString(),
+                status.identity().storageId().toString(), status.role().name(), member.term, member.leader,
+                status.commitIndex(), status.lastApplied(), member.lastLogIndex, member.snapshotIndex, state.revision(),
+                version.text(), status.featureLevel(), FeatureLevel.NEWEST, schema.fingerprint(),
+                outdatedValueFinder.find(name -> true).size(), status.caughtUp(), member.reachableVoters, status.stopping(),
+                member.degraded, member.wayOut, member.place.name(), status.waitingFor(), stale,
+                limits.durability().missingSettings(status), settings.startupValues(), settings.storeName(), hasWebhooks,
+                application, member.membership, member.committed, member.isChanging, space, secrets, age, followers(),
+                member.peersInPlainText, member.peers);
+    }
+
+    private StatusView.Followers followers() {
+        FeedFrame.Report all = fleet.followers().total();
+        return new StatusView.Followers(all.followers(), all.followers() == 0 ? null : all.lowestRevision(),
+                fleet.followers().outdated().instances());
     }
 
     /** What an operator can do if this node does not participate or serve requests; null if it does both. */
@@ -227,35 +190,26 @@ public final class StatusReads {
         };
     }
 
-    private static ObjectNode membership(Membership membership, long index) {
-        ObjectNode view = Json.object().put("index", index).put("joint", membership.isJoint());
-        view.set("voters", replicas(membership.voters(), membership));
-        view.set("oldVoters", replicas(membership.oldVoters(), membership));
-        view.set("learners", replicas(membership.learners(), membership));
-        return view;
+    private static StatusView.Membership membership(Membership membership, long index) {
+        return new StatusView.Membership(index, membership.isJoint(), replicas(membership.voters(), membership),
+                replicas(membership.oldVoters(), membership), replicas(membership.learners(), membership));
     }
 
-    private static ArrayNode replicas(SortedSet<ReplicaId> replicas, Membership membership) {
-        ArrayNode list = Json.object().arrayNode();
-        for (ReplicaId replica : replicas) {
-            list.addObject().put("id", replica.node().value()).put("storageId", replica.storage().toString())
-                    .put("address", membership.addresses().get(replica.node()));
-        }
-        return list;
+    private static List<StatusView.Replica> replicas(SortedSet<ReplicaId> replicas, Membership membership) {
+        return replicas.stream()
+                .map(it -> new StatusView.Replica(it.node().value(), it.storage().toString(),
+                        membership.addresses().get(it.node())))
+                .toList();
     }
 
-    static ArrayNode peers(MemberStatus status) {
-        ArrayNode list = Json.object().arrayNode();
+    static List<StatusView.Peer> peers(MemberStatus status) {
+        List<StatusView.Peer> list = new ArrayList<>();
         for (Map.Entry<NodeId, PeerStatus> entry : status.peers().entrySet()) {
             PeerStatus peer = entry.getValue();
             ReplicaId replica = peer.replica();
-            ObjectNode view = list.addObject().put("id", entry.getKey().value())
-                    .put("storageId", replica == null ? null : replica.storage().toString())
-                    .put("connected", peer.connected())
-                    .put("encrypted", peer.connected() ? peer.encrypted() : null)
-                    .put("problem", peer.problem());
-            MembershipViews.progress(view, peer.matchIndex(), status.lastLogIndex());
-            MembershipViews.catchUp(view, status.catchUp().get(entry.getKey()));
+            list.add(new StatusView.Peer(entry.getKey().value(), replica == null ? null : replica.storage().toString(),
+                    peer.connected(), peer.connected() ? peer.encrypted() : null, peer.problem(),
+                    MembershipViews.progress(peer.matchIndex(), status.lastLogIndex(), status.catchUp().get(entry.getKey()))));
         }
         return list;
     }

@@ -4,6 +4,7 @@ import java.io.CharConversionException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
@@ -23,6 +24,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
+import io.quarkiverse.raftconfig.api.json.JsonRecords;
 import io.quarkiverse.raftconfig.rejection.ReasonCode;
 
 /**
@@ -43,6 +45,7 @@ public final class Json {
     private Json() {
     }
 
+    /** For the formats of others. The API itself has records. */
     public static ObjectNode object() {
         return JsonNodeFactory.instance.objectNode();
     }
@@ -52,15 +55,36 @@ public final class Json {
         return node.isIntegralNumber() && node.canConvertToLong() && node.longValue() >= min && node.longValue() <= NUMBER_MAX;
     }
 
+    public static byte[] bytes(Record view) {
+        return written(out -> JsonRecords.write(view, out));
+    }
+
     public static byte[] bytes(JsonNode node) {
+        return written(out -> write(node, out));
+    }
+
+    private interface ToGenerator {
+        void write(JsonGenerator out) throws IOException;
+    }
+
+    private static byte[] written(ToGenerator writing) {
         // It grows without copies, unlike a ByteArrayOutputStream.
         ByteArrayBuilder bytes = new ByteArrayBuilder();
         try (JsonGenerator out = FACTORY.createGenerator(bytes)) {
-            write(node, out);
+            writing.write(out);
         } catch (IOException e) {
-            throw new UncheckedIOException("writing a JSON tree to memory", e);
+            throw new UncheckedIOException("writing JSON to memory", e);
         }
         return bytes.toByteArray();
+    }
+
+    /** For JSON that a node has written, or checked. */
+    public static <T extends Record> T read(byte[] bytes, Class<T> type) {
+        try (JsonParser parser = FACTORY.createParser(bytes)) {
+            return JsonRecords.read(readObject(parser, it -> Objects.requireNonNull(JsonRecords.parse(it))), type);
+        } catch (IOException e) {
+            throw new UncheckedIOException("reading JSON from memory", e);
+        }
     }
 
     private static void write(JsonNode node, JsonGenerator out) throws IOException {

@@ -3,6 +3,7 @@ package io.quarkiverse.raftconfig.rest.http;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -11,14 +12,14 @@ import jakarta.ws.rs.core.Response.ResponseBuilder;
 
 import org.jspecify.annotations.Nullable;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-
 import io.quarkiverse.raftconfig.LimitExceeded;
 import io.quarkiverse.raftconfig.NoLeader;
 import io.quarkiverse.raftconfig.OutcomeUnknown;
 import io.quarkiverse.raftconfig.RevisionCompacted;
 import io.quarkiverse.raftconfig.RevisionMismatch;
+import io.quarkiverse.raftconfig.api.ReasonView;
+import io.quarkiverse.raftconfig.api.problems.ProblemView;
+import io.quarkiverse.raftconfig.api.writes.DriftView;
 import io.quarkiverse.raftconfig.cluster.ports.RequestFailedException;
 import io.quarkiverse.raftconfig.rejection.CodedReason;
 import io.quarkiverse.raftconfig.rejection.CodedViolation;
@@ -32,7 +33,6 @@ public final class Problem extends RuntimeException {
     static final String MEDIA_TYPE = "application/problem+json";
 
     private static final long serialVersionUID = 1L;
-    private static final String TYPE_PREFIX = "urn:raft-config:problem:";
     private static final String MISMATCH = "Not at the expected revision";
     private static final String UNKNOWN = "The outcome is unknown";
     /** How many violations {@code detail} repeats at most. */
@@ -41,27 +41,46 @@ public final class Problem extends RuntimeException {
     private static final Pattern TOKEN_CHALLENGE = Pattern.compile("(?i)(Bearer|DPoP)\\b.*");
 
     private final int status;
-    private final transient ObjectNode body;
+    private final String type;
+    private final String title;
+    private String detail;
+    /** Null if only the violations have reasons. */
+    private @Nullable String summary;
+    private transient @Nullable ReasonView reason;
+    private transient List<ProblemView.Violation> violations = List.of();
+    // Each of these belongs to one type.
+    private transient ProblemView.@Nullable Login login;
+    private @Nullable String right;
+    private transient @Nullable List<String> prefixes;
+    private @Nullable Long currentIndex;
+    private @Nullable Long oldestRevision;
+    private @Nullable Long currentRevision;
+    private transient @Nullable List<DriftView> drift;
+    private transient @Nullable List<String> unchecked;
     private final transient Map<String, String> headers = new LinkedHashMap<>();
 
     private Problem(int status, String type, String title, String detail) {
         super(detail, null, false, false);
         this.status = status;
-        this.body = Json.object().put("type", TYPE_PREFIX + type).put("title", title).put("status", status)
-                .put("detail", detail).put("message", detail).put("code", type);
-        body.putObject("arguments");
+        this.type = type;
+        this.title = title;
+        this.detail = detail;
+        this.summary = detail;
+        this.reason = new ReasonView(type, Map.of(), null);
     }
 
     /** Replaces the general reason that the type gives. */
-    public Problem because(CodedReason reason) {
-        body.put("detail", reason.messageWith(HttpHints.of(reason)));
-        ReasonViews.add(body, "message", reason);
+    public Problem because(CodedReason coded) {
+        detail = coded.messageWith(HttpHints.of(coded));
+        summary = coded.message();
+        reason = ReasonViews.of(coded);
         return this;
     }
 
     /** Adds a way out to the general reason that the type gives. */
     public Problem withHint(String hint) {
-        body.put("detail", body.get("message").textValue() + ". " + hint).put("hint", hint);
+        detail = summary + ". " + hint;
+        reason = new ReasonView(Objects.requireNonNull(reason).code(), reason.arguments(), hint);
         return this;
     }
 
@@ -80,9 +99,9 @@ public final class Problem extends RuntimeException {
     /** For an import with properties that can't be stored. Some may not even have valid names. */
     public static Problem notImported(boolean invalidNames, List<CodedViolation> violations) {
         Problem problem = invalidNames ? invalid(violations) : refused(violations);
-        String listed = problem.body.get("detail").textValue();
+        String listed = problem.detail;
         problem.because(ReasonCode.PARTLY_IMPORTABLE.of());
-        problem.body.put("detail", listed + ". " + problem.body.get("detail").textValue());
+        problem.detail = listed + ". " + problem.detail;
         return problem;
     }
 
@@ -112,11 +131,7 @@ public final class Problem extends RuntimeException {
 
     /** Tells a client without a login where it can get a token. */
     public void offerLogin(String issuer, String clientId, List<String> scopes, @Nullable String audience) {
-        ObjectNode login = body.putObject("login").put("issuer", issuer).put("clientId", clientId);
-        scopes.forEach(login.putArray("scopes")::add);
-        if (audience != null) {
-            login.put("audience", audience);
-        }
+        login = new ProblemView.Login(issuer, clientId, scopes, audience);
     }
 
     /** The credentials may be valid: clients must not ask the user to log in again. */
@@ -135,8 +150,8 @@ public final class Problem extends RuntimeException {
         Problem problem = new Problem(403, "forbidden", "The caller lacks a right",
                 "Missing right: " + right + " for " + what + (prefixes.isEmpty() ? ""
                         : ". You have it for properties that begin with \"" + String.join("\" or \"", prefixes) + "\""));
-        problem.body.put("right", right);
-        prefixes.forEach(problem.body.putArray("prefixes")::add);
+        problem.right = right;
+        problem.prefixes = prefixes;
         return problem;
     }
 
@@ -176,7 +191,7 @@ public final class Problem extends RuntimeException {
     public static Problem membershipMismatch(long currentIndex) {
         Problem problem = new Problem(412, "revision-mismatch", MISMATCH,
                 "The membership has changed and is now at index " + currentIndex + ". Read it again and check your change");
-        problem.body.put("currentIndex", currentIndex);
+        problem.currentIndex = currentIndex;
         return problem.header("ETag", "\"" + currentIndex + "\"");
     }
 
@@ -190,7 +205,7 @@ public final class Problem extends RuntimeException {
         Problem problem = new Problem(410, "revision-compacted", "This revision is no longer kept",
                 "Revision " + revision + " is no longer kept. Start again without a revision and without a cursor. "
                         + "For one application, or for a prefix, the history may go back further");
-        problem.body.put("oldestRevision", oldestRevision);
+        problem.oldestRevision = oldestRevision;
         return problem;
     }
 
@@ -208,27 +223,19 @@ public final class Problem extends RuntimeException {
     }
 
     public static Problem of(Throwable failure) {
-        if (failure instanceof Problem problem) {
-            return problem;
-        } else if (failure instanceof RevisionMismatch mismatch) {
-            return mismatch(mismatch, text(mismatch));
-        } else if (failure instanceof RevisionCompacted compacted) {
-            return compacted(compacted.revision(), compacted.oldestRevision());
-        } else if (failure instanceof LimitExceeded limit) {
-            return limit(limit);
-        } else if (failure instanceof RejectedWrite rejected) {
-            return ofRejection(rejected);
-        } else if (failure instanceof NoLeader) {
-            return new Problem(503, "no-leader", "No leader can be reached", text(failure)).retryLater();
-        } else if (failure instanceof OutcomeUnknown) {
-            return new Problem(504, "outcome-unknown", UNKNOWN,
-                    text(failure))
+        return switch (failure) {
+            case Problem problem -> problem;
+            case RevisionMismatch mismatch -> mismatch(mismatch, text(mismatch));
+            case RevisionCompacted compacted -> compacted(compacted.revision(), compacted.oldestRevision());
+            case LimitExceeded limit -> limit(limit);
+            case RejectedWrite rejected -> ofRejection(rejected);
+            case NoLeader _ -> new Problem(503, "no-leader", "No leader can be reached", text(failure)).retryLater();
+            case OutcomeUnknown _ -> new Problem(504, "outcome-unknown", UNKNOWN, text(failure))
                     .withHint("To get the outcome, repeat the request if it has an Idempotency-Key. "
                             + "Otherwise read the current state");
-        } else if (failure instanceof RequestFailedException failed) {
-            return ofNode(failed);
-        }
-        return new Problem(500, "internal-error", "Unexpected error", "The log of this node has the details");
+            case RequestFailedException failed -> ofNode(failed);
+            default -> new Problem(500, "internal-error", "Unexpected error", "The log of this node has the details");
+        };
     }
 
     private static Problem ofRejection(RejectedWrite rejected) {
@@ -245,14 +252,15 @@ public final class Problem extends RuntimeException {
             case UNCHECKED -> rejected.applications().isEmpty() ? of(new NoLeader(text(rejected))) : unchecked(rejected);
         };
         if (rejected instanceof ChangedByOthers changed) {
-            PropertyViews.addDrift(problem.body, changed.drift());
+            problem.drift = PropertyViews.drift(changed.drift());
         }
-        return violations.isEmpty() || problem.body.has("violations") ? problem : problem.because(violations.get(0).reason());
+        return violations.isEmpty() || !problem.violations.isEmpty() ? problem
+                : problem.because(violations.getFirst().reason());
     }
 
     private static Problem unchecked(RejectedWrite rejected) {
         Problem problem = new Problem(503, "unchecked", "An application has not checked the values", text(rejected));
-        rejected.applications().forEach(problem.body.putArray("unchecked")::add);
+        problem.unchecked = List.copyOf(rejected.applications());
         return problem.retryLater();
     }
 
@@ -274,7 +282,7 @@ public final class Problem extends RuntimeException {
 
     /** The name in {@code type}, without the common prefix. */
     public String type() {
-        return body.get("type").textValue().substring(TYPE_PREFIX.length());
+        return type;
     }
 
     /** Whether it has a challenge that browsers answer themselves: they ask for a password, but not for a token. */
@@ -296,8 +304,15 @@ public final class Problem extends RuntimeException {
         return status == other;
     }
 
+    public ProblemView view() {
+        return new ProblemView(ProblemView.TYPE_PREFIX + type, title, status, detail, violations, summary,
+                reason == null ? "" : reason.code(), reason == null ? null : reason.arguments(), login, right, prefixes,
+                currentIndex,
+                oldestRevision, currentRevision, drift, unchecked, reason == null ? null : reason.hint());
+    }
+
     public ResponseBuilder response() {
-        ResponseBuilder response = Response.status(status).type(MEDIA_TYPE).entity(Json.bytes(body));
+        ResponseBuilder response = Response.status(status).type(MEDIA_TYPE).entity(Json.bytes(view()));
         headers.forEach(response::header);
         return response;
     }
@@ -305,7 +320,7 @@ public final class Problem extends RuntimeException {
     private static Problem mismatch(RevisionMismatch mismatch, String detail) {
         long current = mismatch.currentRevision();
         Problem problem = new Problem(412, "revision-mismatch", MISMATCH, detail);
-        problem.body.put("currentRevision", current);
+        problem.currentRevision = current;
         return current == 0 && !mismatch.name().isEmpty() ? problem : problem.header("ETag", "\"" + current + "\"");
     }
 
@@ -336,11 +351,10 @@ public final class Problem extends RuntimeException {
                 .collect(Collectors.joining("; "))
                 + (more > 0 ? "; and " + more + " more, in violations" : ""));
         // Each violation has a reason of its own.
-        problem.body.remove(List.of("message", "code", "arguments"));
-        ArrayNode list = problem.body.putArray("violations");
-        for (CodedViolation violation : violations) {
-            ReasonViews.add(list.addObject().put("field", violation.name()), "message", violation.reason());
-        }
+        problem.summary = null;
+        problem.reason = null;
+        problem.violations = violations.stream()
+                .map(it -> new ProblemView.Violation(it.name(), it.reason().message(), ReasonViews.of(it.reason()))).toList();
         return problem;
     }
 

@@ -3,6 +3,7 @@ package io.quarkiverse.raftconfig.rest.http;
 import static io.quarkiverse.raftconfig.properties.secrets.SecretClassifier.isStoredSecret;
 
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -10,13 +11,23 @@ import java.util.Set;
 
 import org.jspecify.annotations.Nullable;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-
 import io.quarkiverse.raftconfig.PlannedChange;
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.PropertyChange;
 import io.quarkiverse.raftconfig.Revision;
+import io.quarkiverse.raftconfig.api.applications.TokenView;
+import io.quarkiverse.raftconfig.api.properties.CauseView;
+import io.quarkiverse.raftconfig.api.properties.ChangeView;
+import io.quarkiverse.raftconfig.api.properties.PlanEventView;
+import io.quarkiverse.raftconfig.api.properties.PlanList;
+import io.quarkiverse.raftconfig.api.properties.PlanView;
+import io.quarkiverse.raftconfig.api.properties.PropertyHistory;
+import io.quarkiverse.raftconfig.api.properties.PropertyView;
+import io.quarkiverse.raftconfig.api.properties.ProposalList;
+import io.quarkiverse.raftconfig.api.properties.ProposalView;
+import io.quarkiverse.raftconfig.api.properties.RevisionView;
+import io.quarkiverse.raftconfig.api.properties.UsageView;
+import io.quarkiverse.raftconfig.api.writes.DriftView;
 import io.quarkiverse.raftconfig.properties.command.Cause;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.properties.secrets.HiddenValues;
@@ -36,62 +47,45 @@ public final class PropertyViews {
     private PropertyViews() {
     }
 
-    /** Leaves out the value of a secret. */
-    public static ObjectNode property(Property property, HiddenValues hidden) {
-        return property(property, hidden.include(property));
-    }
-
     /** For a current property, or one that the caller has just sent. */
-    public static ObjectNode current(Property property, NameRules names) {
-        return property(property, isStoredSecret(property, names));
+    public static PropertyView current(Property property, NameRules names) {
+        return property(property, isStoredSecret(property, names), null);
     }
 
-    private static ObjectNode property(Property property, boolean isHidden) {
-        ObjectNode view = putValue(Json.object().put("name", property.name()), property.value(), isHidden);
-        return view.put("revision", property.revision())
-                .put("createdRevision", property.createdRevision())
-                .put("version", property.version())
-                .put("modifiedBy", property.modifiedBy())
-                .put("modifiedAt", property.modifiedAt().toString())
-                .put("comment", property.comment());
+    /** With the source that has imported it. Leaves out the value of a secret. */
+    public static PropertyView stored(Property property, ClientVisibleState state, HiddenValues hidden) {
+        return property(property, hidden.include(property), state.operationOf(property).text(Cause.Detail.SOURCE));
     }
 
-    /** As {@link #property}, with the source that has imported it. */
-    public static ObjectNode stored(Property property, ClientVisibleState state, HiddenValues hidden) {
-        String source = state.operationOf(property).text(Cause.Detail.SOURCE);
-        ObjectNode view = property(property, hidden);
-        return source == null ? view : view.put("importedFrom", source);
+    private static PropertyView property(Property property, boolean isHidden, @Nullable String source) {
+        var lastWrite = new PropertyView.LastWrite(property.createdRevision(), property.version(), property.modifiedBy(),
+                property.modifiedAt().toString(), property.comment());
+        return new PropertyView(property.name(), isHidden ? null : property.value(), isHidden, property.revision(), lastWrite,
+                source == null ? "" : source, null, null);
     }
 
-    public static ObjectNode putValue(ObjectNode view, @Nullable String value, boolean isHidden) {
-        return isHidden ? view.putNull("value").put("masked", true) : view.put("value", value);
-    }
-
-    /** Adds what the application uses instead of the property in {@code view}, without its value. */
-    public static void addShadow(ObjectNode view, OverrideResolver.Winner winner) {
-        view.putObject("shadowedBy").put("source", winner.source()).put("ordinal", winner.ordinal()).put("name", winner.name());
-    }
-
-    /** @param existed false if there was nothing to remove */
-    public static ObjectNode removal(String name, long revision, boolean existed) {
-        return Json.object().put("name", name).putNull("value").put("revision", revision).put("removed", existed);
+    /** What the application uses instead of a property, without its value. */
+    public static UsageView.Shadow shadow(OverrideResolver.Winner winner) {
+        return new UsageView.Shadow(winner.source(), winner.ordinal(), winner.name(), null, null);
     }
 
     /** A revision without its changes. */
-    public static ObjectNode head(Revision revision, Cause cause) {
-        return Json.object().put("revision", revision.revision())
-                .put("by", revision.by())
-                .put("at", revision.at().toString())
-                .put("comment", revision.comment())
-                .set("cause", cause(cause));
+    public static RevisionView.Head head(Revision revision, Cause cause) {
+        return new RevisionView.Head(revision.revision(), revision.by(), revision.at().toString(), revision.comment(),
+                cause(cause));
     }
 
-    public static ObjectNode cause(Cause cause) {
-        ObjectNode view = Json.object().put("kind", cause.kind().name().toLowerCase(Locale.ROOT).replace('_', '-'));
-        // The reader may not see all revealed names, so the changes show them.
-        cause.revealing(List.of()).details().forEach((detail, text) -> view.set(detail.name().toLowerCase(Locale.ROOT),
-                detail.isNumber() ? view.numberNode(cause.number(detail)) : view.textNode(text)));
-        return cause.of() == null ? view : view.set("of", cause(cause.of()));
+    /** The reader may not see all revealed names, so only the changes show them. */
+    public static CauseView cause(Cause cause) {
+        return new CauseView(cause.kind().name().toLowerCase(Locale.ROOT).replace('_', '-'),
+                number(cause, Cause.Detail.REVISION),
+                cause.text(Cause.Detail.SOURCE), cause.text(Cause.Detail.COMMIT), number(cause, Cause.Detail.COUNT),
+                cause.text(Cause.Detail.APPLICATION), cause.text(Cause.Detail.PROPOSER), cause.text(Cause.Detail.REASON),
+                cause.text(Cause.Detail.ACCEPTED), cause.of() == null ? null : cause(cause.of()));
+    }
+
+    private static @Nullable Long number(Cause cause, Cause.Detail detail) {
+        return cause.text(detail) == null ? null : cause.number(detail);
     }
 
     /** What a revision with this cause has done to the proposal that it has ended. Empty if it has only removed it. */
@@ -104,103 +98,89 @@ public final class PropertyViews {
         });
     }
 
-    public static ObjectNode revision(Revision revision, Cause cause, HiddenValues hidden) {
-        ObjectNode view = head(revision, cause);
-        ArrayNode changes = view.putArray("changes");
+    public static List<ChangeView> changes(Revision revision, Cause cause, HiddenValues hidden) {
         Set<String> revealed = cause.revealed();
-        revision.changes().forEach(it -> changes.add(addRevealed(change(it, hidden), revealed.contains(it.name()))));
-        return view;
+        return revision.changes().stream().map(it -> change(it, hidden, revealed.contains(it.name()))).toList();
     }
 
     /** A revision in the history of one property, and its only change in {@code revision}. */
-    public static ObjectNode propertyRevision(Revision revision, Cause cause, HiddenValues hidden) {
-        PropertyChange change = revision.changes().get(0);
-        return addRevealed(addChange(change, head(revision, cause), hidden), cause.revealed().contains(change.name()));
+    public static PropertyHistory.Entry propertyRevision(Revision revision, Cause cause, HiddenValues hidden) {
+        ChangeView change = changes(revision, cause, hidden).getFirst();
+        return new PropertyHistory.Entry(head(revision, cause), change.type(), change.value(), change.old(), change.masked(),
+                change.oldMasked(), change.revealed(), cause.isPlanStep());
+    }
+
+    public static ChangeView change(PropertyChange change, HiddenValues hidden) {
+        return change(change, hidden, false);
     }
 
     /**
-     * Adds that a secret has become readable.
+     * Leaves out the values of a secret.
      *
-     * @param view of a change or a property. Without a key, a secret name is masked although its value is not encrypted
+     * @param isRevealed whether a secret has become readable. Without a key, a secret name is masked even then
      */
-    public static ObjectNode addRevealed(ObjectNode view, boolean isRevealed) {
-        return isRevealed && view.hasNonNull("value") ? view.put("revealed", true) : view;
+    public static ChangeView change(PropertyChange change, HiddenValues hidden, boolean isRevealed) {
+        Property after = change.after();
+        boolean isMasked = hidden.include(after == null ? change.before() : after);
+        // If everybody can read the new value, it must not look like a secret.
+        boolean isOldMasked = !isMasked && hidden.include(change.before());
+        String value = isMasked ? null : valueOf(after);
+        return new ChangeView(change.name(), change.type().name(), null, value,
+                isMasked || isOldMasked ? null : valueOf(change.before()), isMasked, isOldMasked, isRevealed && value != null,
+                null, null);
     }
 
-    public static ObjectNode change(PropertyChange change, HiddenValues hidden) {
-        return addChange(change, Json.object().put("name", change.name()), hidden);
+    public static List<DriftView> drift(List<ImportDrift> drift) {
+        return drift.stream().map(PropertyViews::drift).toList();
     }
 
-    public static void addDrift(ObjectNode view, List<ImportDrift> drift) {
-        ArrayNode list = view.putArray("drift");
-        for (ImportDrift each : drift) {
-            ObjectNode item = list.addObject().put("name", each.name()).put("kind", each.kind().name());
-            ImportDrift.Author author = each.author();
-            if (author != null) {
-                item.put("revision", author.revision()).put("by", author.by()).put("at", author.at().toString())
-                        .put("comment", author.comment());
-            }
-            ImportDrift.Deployment deployment = each.deployment();
-            if (deployment != null) {
-                item.put("application", deployment.application()).put("source", deployment.source());
-            }
-        }
+    private static DriftView drift(ImportDrift drift) {
+        ImportDrift.Author author = drift.author();
+        ImportDrift.Deployment deployment = drift.deployment();
+        return new DriftView(drift.name(), drift.kind().name(),
+                author == null ? null
+                        : new DriftView.Author(author.revision(), author.by(), author.at().toString(), author.comment()),
+                deployment == null ? null : new DriftView.Deployment(deployment.application(), deployment.source()));
     }
 
     /** A planned change. Without {@code masked}, the value null stands for a removal. */
-    public static ObjectNode planned(PlannedChange planned, HiddenValues hidden) {
-        ObjectNode view = Json.object().put("name", planned.name()).put("kind", planned.kind().name());
-        putValue(view, planned.value(), hidden.include(planned));
+    public static PlanView planned(PlannedChange planned, HiddenValues hidden) {
+        boolean isHidden = hidden.include(planned);
         Instant until = planned.until();
-        return view.put("at", planned.at().toString()).put("until", until == null ? null : until.toString())
-                .put("revision", planned.revision()).put("by", planned.by()).put("comment", planned.comment());
+        return new PlanView(planned.name(), planned.kind().name(), isHidden ? null : planned.value(), isHidden,
+                planned.at().toString(), until == null ? null : until.toString(), planned.revision(), planned.by(),
+                planned.comment());
     }
 
     /** A plan in the revision that has done something to it. */
-    public static ObjectNode event(PlanEvent event, HiddenValues hidden) {
-        ObjectNode view = planned(event.plan(), hidden).put("event", event.type().name());
-        return event.reason() == null ? view : view.put("reason", event.reason());
+    public static PlanEventView event(PlanEvent event, HiddenValues hidden, boolean needsApproval, boolean needsAdmin) {
+        return new PlanEventView(planned(event.plan(), hidden), event.type().name(), event.reason(), needsApproval, needsAdmin);
     }
 
     /** A plan that the leader has dropped. */
-    public static ObjectNode dropped(PlanEvent event, HiddenValues hidden) {
-        return planned(event.plan(), hidden).put("reason", event.reason()).put("droppedAt", event.at().toString())
-                .put("droppedRevision", event.revision());
-    }
-
-    /** Adds whether a change of {@code name} needs approval, and whether a write with it needs an administrator's. */
-    public static ObjectNode addApproval(ObjectNode view, String name, NameRules rules) {
-        if (rules.needsApproval(name)) {
-            view.put("needsApproval", true);
-        }
-        return rules.haveApprovals() && rules.isForAdministrators(name) ? view.put("needsAdmin", true) : view;
+    public static PlanList.Dropped dropped(PlanEvent event, HiddenValues hidden) {
+        return new PlanList.Dropped(planned(event.plan(), hidden), event.reason(), event.at().toString(), event.revision());
     }
 
     /** What waits for approval, compared with the present values in {@code state}. */
-    public static ObjectNode proposal(Proposal proposal, ClientVisibleState state, HiddenValues hidden) {
+    public static ProposalView proposal(Proposal proposal, ClientVisibleState state, HiddenValues hidden) {
         Proposal.Options options = proposal.options();
-        ObjectNode view = Json.object().put("revision", proposal.revision()).put("by", proposal.by())
-                .put("at", proposal.at().toString()).put("comment", proposal.comment()).put("trial", options.trial())
-                .put("begins", options.begins()).put("ends", options.ends()).put("outdated", !state.holds(proposal));
-        if (proposal.retires() != null) {
-            view.put("retires", proposal.retires());
-        }
-        state.changedSince(proposal).forEach(name -> view.withArray("changedSince").add(name));
-        proposal.names().stream().filter(hidden.names()::isForAdministrators).distinct()
-                .forEach(name -> view.withArray("needsAdminFor").add(name));
-        ArrayNode changes = view.putArray("changes");
+        List<ChangeView> changes = new ArrayList<>();
         Proposal.Difference difference = state.differenceOf(proposal);
         difference.changes().forEach(it -> changes.add(change(it, hidden)));
         difference.cancelled().forEach(it -> changes.add(proposed(it, PropertyChange.Type.REMOVE, hidden)));
         difference.planned().forEach(it -> changes.add(proposed(it, PropertyChange.Type.NEW, hidden)));
-        return view;
+        return new ProposalView(proposal.revision(), proposal.by(), proposal.at().toString(), proposal.comment(),
+                options.trial(),
+                options.begins(), options.ends(), !state.holds(proposal), proposal.retires(),
+                List.copyOf(state.changedSince(proposal)),
+                proposal.names().stream().filter(hidden.names()::isForAdministrators).distinct().toList(), changes, List.of(),
+                null);
     }
 
     /** A plan that a proposal cancels, or brings back. */
-    private static ObjectNode proposed(PlannedChange plan, PropertyChange.Type type, HiddenValues hidden) {
-        return Json.object().put("name", plan.name()).put("type", type.name())
-                .<ObjectNode> set("planned", planned(plan, hidden))
-                .putNull("value").putNull("old");
+    private static ChangeView proposed(PlannedChange plan, PropertyChange.Type type, HiddenValues hidden) {
+        return new ChangeView(plan.name(), type.name(), planned(plan, hidden), null, null, false, false, false, null, null);
     }
 
     /**
@@ -208,26 +188,10 @@ public final class PropertyViews {
      *
      * @param outcome such as {@code rejected}
      */
-    public static ObjectNode ended(Proposal.Ended ended, Cause cause, String outcome) {
+    public static ProposalList.Ended ended(Proposal.Ended ended, Cause cause, String outcome) {
         Proposal proposal = ended.proposal();
-        ObjectNode view = Json.object().put("revision", proposal.revision()).put("by", proposal.by())
-                .put("at", proposal.at().toString()).put("comment", proposal.comment());
-        proposal.names().forEach(view.putArray("names")::add);
-        view.set("end", head(ended.end(), cause).put("outcome", outcome));
-        return view;
-    }
-
-    /** Leaves out the values of a secret. */
-    private static ObjectNode addChange(PropertyChange change, ObjectNode view, HiddenValues hidden) {
-        view.put("type", change.type().name());
-        Property after = change.after();
-        if (hidden.include(after == null ? change.before() : after)) {
-            return view.putNull("value").putNull("old").put("masked", true);
-        } else if (hidden.include(change.before())) {
-            // Everybody can read the new value, so it must not look like a secret.
-            return view.put("value", valueOf(after)).putNull("old").put("oldMasked", true);
-        }
-        return view.put("value", valueOf(change.after())).put("old", valueOf(change.before()));
+        return new ProposalList.Ended(proposal.revision(), proposal.by(), proposal.at().toString(), proposal.comment(),
+                proposal.names(), new ProposalList.End(head(ended.end(), cause), outcome));
     }
 
     /**
@@ -256,11 +220,9 @@ public final class PropertyViews {
     }
 
     /** Without the token itself, which the store does not have. */
-    public static ObjectNode token(StoredToken token) {
-        ObjectNode view = Json.object().put("id", token.id()).put("application", token.scope().application());
-        token.scope().profiles().forEach(view.putArray("profiles")::add);
-        view.put("readsSharedSecrets", token.scope().readsSharedSecrets()).put("revision", token.revision())
-                .put("by", token.by()).put("at", token.at().toString());
-        return token.comment() == null ? view : view.put("comment", token.comment());
+    public static TokenView token(StoredToken token) {
+        return new TokenView(token.id(), token.scope().application(), token.scope().profiles(),
+                token.scope().readsSharedSecrets(),
+                token.revision(), token.by(), token.at().toString(), token.comment());
     }
 }

@@ -1,9 +1,10 @@
 package io.quarkiverse.raftconfig.rest.http;
 
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
-
+import io.quarkiverse.raftconfig.api.ReasonView;
 import io.quarkiverse.raftconfig.rejection.CodedReason;
 
 /** The JSON of reasons. */
@@ -11,26 +12,26 @@ public final class ReasonViews {
     private ReasonViews() {
     }
 
-    /** Adds the message as {@code messageField}, the code, the arguments, and the hint if there is one. */
-    public static void add(ObjectNode view, String messageField, CodedReason reason) {
-        view.put(messageField, reason.message()).put("code", reason.code()).set("arguments", nested(reason.arguments()));
-        String hint = HttpHints.of(reason);
-        if (hint != null) {
-            view.put("hint", hint);
-        }
+    public static ReasonView of(CodedReason reason) {
+        return new ReasonView(reason.code(), nested(reason.arguments()), HttpHints.of(reason));
     }
 
     /** An object in which names with dots are paths: {@code expected.kind} is a field of the object {@code expected}. */
-    public static ObjectNode nested(Map<String, String> values) {
-        ObjectNode root = Json.object();
+    public static Map<String, Object> nested(Map<String, String> values) {
+        Map<String, Object> object = new LinkedHashMap<>();
+        Map<String, Map<String, String>> parts = new HashMap<>();
         values.forEach((path, value) -> {
-            String[] names = path.split("\\.", -1);
-            ObjectNode parent = root;
-            for (int i = 0; i < names.length - 1; i++) {
-                parent = parent.get(names[i]) instanceof ObjectNode known ? known : parent.putObject(names[i]);
+            int dot = path.indexOf('.');
+            if (dot < 0) {
+                object.put(path, value);
+                parts.remove(path);
+            } else {
+                Map<String, String> part = parts.computeIfAbsent(path.substring(0, dot), _ -> new LinkedHashMap<>());
+                part.put(path.substring(dot + 1), value);
+                object.put(path.substring(0, dot), part);
             }
-            parent.put(names[names.length - 1], value);
         });
-        return root;
+        parts.forEach((name, part) -> object.put(name, nested(part)));
+        return object;
     }
 }

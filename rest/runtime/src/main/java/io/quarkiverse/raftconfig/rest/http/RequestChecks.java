@@ -13,6 +13,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
 import io.quarkiverse.raftconfig.WriteOptions;
+import io.quarkiverse.raftconfig.api.json.JsonRecords;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.properties.state.TokenScope;
 import io.quarkiverse.raftconfig.raft.NodeId;
@@ -119,12 +120,25 @@ public final class RequestChecks {
         }
     }
 
+    /** Rejects the fields that {@code type} lacks, and returns the others. The caller checks their types. */
+    public <T extends Record> T read(ObjectNode body, Class<T> type) {
+        knownFields(body, "", type);
+        return Json.read(Json.bytes(body), type);
+    }
+
     /**
-     * Rejects fields that are not {@code known}. The {@code path} of the object in the body ends with a dot; it is empty for
+     * Rejects the fields that {@code type} lacks. The {@code path} of the object in the body ends with a dot; it is empty for
      * the body.
      */
-    public void knownFields(ObjectNode object, String path, String... known) {
-        List<String> names = List.of(known);
+    public void knownFields(ObjectNode object, String path, Class<? extends Record> type) {
+        knownFields(object, path, JsonRecords.fieldNames(type));
+    }
+
+    public void noFields(ObjectNode body) {
+        knownFields(body, "", List.of());
+    }
+
+    private void knownFields(ObjectNode object, String path, List<String> names) {
         object.fieldNames().forEachRemaining(name -> {
             if (!names.contains(name)) {
                 addViolation(path + printable(name), "is unknown; expected "

@@ -8,8 +8,6 @@ import jakarta.inject.Singleton;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.Response.ResponseBuilder;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
-
 import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
 import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
@@ -30,8 +28,21 @@ public final class Responses {
 
     }
 
-    public static ResponseBuilder ok(ObjectNode view) {
-        return Response.ok(Json.bytes(view), MediaTypes.JSON);
+    public static ResponseBuilder ok(Record view) {
+        return ok(Json.bytes(view));
+    }
+
+    public static ResponseBuilder ok(byte[] json) {
+        return Response.ok(json, MediaTypes.JSON);
+    }
+
+    /** With JSON in place of an entity that is still a record. */
+    public static Response encoded(Response response) {
+        return response.getEntity() instanceof Record body ? withBody(response, body) : response;
+    }
+
+    public static Response withBody(Response response, Record body) {
+        return Response.fromResponse(response).entity(Json.bytes(body)).build();
     }
 
     /** Callers without the right must not learn anything about the cluster, so these responses lack its headers. */

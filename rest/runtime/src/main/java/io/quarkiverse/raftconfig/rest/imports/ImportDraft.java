@@ -11,12 +11,10 @@ import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-
 import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.PropertyChange;
+import io.quarkiverse.raftconfig.api.writes.ImportNotes;
 import io.quarkiverse.raftconfig.properties.command.Cause;
 import io.quarkiverse.raftconfig.properties.command.Outcome;
 import io.quarkiverse.raftconfig.properties.command.Transaction;
@@ -28,7 +26,6 @@ import io.quarkiverse.raftconfig.rejection.CodedReason;
 import io.quarkiverse.raftconfig.rejection.ReasonCode;
 import io.quarkiverse.raftconfig.rest.http.PropertyViews;
 import io.quarkiverse.raftconfig.rest.http.ReasonViews;
-import io.quarkiverse.raftconfig.rest.properties.EffectViews;
 import io.quarkiverse.raftconfig.rest.properties.WriteRequest;
 import io.quarkiverse.raftconfig.runtime.usage.PropertyUsageAnalyzer;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
@@ -180,23 +177,12 @@ record ImportDraft(PropertyFiles.Import file, ConfigTable before, ConfigTable st
                 .withImportSafeguards(file.options().safeguards().withOverrides(overrides));
     }
 
-    ObjectNode addTo(ObjectNode view) {
-        if (file.options().skipsRefused() || !diff.skipped().isEmpty()) {
-            ArrayNode skipped = view.putArray("skipped");
-            Stream.concat(file.content().skipped().stream(), diff.skipped().stream())
-                    .forEach(it -> ReasonViews.add(skipped.addObject().put("name", it.name()), "reason", it.reason()));
-        }
-        EffectViews.addIfAny(view, "keptSecrets", keptSecrets);
-        EffectViews.addIfAny(view, "unresolvedVariables", List.copyOf(file.content().variables()));
-        if (file.options().source() != null || !drift.isEmpty()) {
-            PropertyViews.addDrift(view, drift);
-        }
-        if (file.options().source() != null) {
-            confirmed.stream().map(Change::name).forEach(view.putArray("confirmed")::add);
-        }
-        if (!missingSecrets.isEmpty()) {
-            missingSecrets.forEach(view.putArray("missingSecrets")::add);
-        }
-        return view;
+    ImportNotes notes() {
+        boolean hasSource = file.options().source() != null;
+        List<ImportNotes.Skipped> skipped = Stream.concat(file.content().skipped().stream(), diff.skipped().stream())
+                .map(it -> new ImportNotes.Skipped(it.name(), it.reason().message(), ReasonViews.of(it.reason()))).toList();
+        return new ImportNotes(file.options().skipsRefused() || !diff.skipped().isEmpty() ? skipped : null, keptSecrets,
+                List.copyOf(file.content().variables()), hasSource || !drift.isEmpty() ? PropertyViews.drift(drift) : null,
+                hasSource ? confirmed.stream().map(Change::name).toList() : null, missingSecrets);
     }
 }

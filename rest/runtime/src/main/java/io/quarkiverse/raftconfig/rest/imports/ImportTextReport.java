@@ -2,29 +2,43 @@ package io.quarkiverse.raftconfig.rest.imports;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 import jakarta.ws.rs.core.Response;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.api.ReasonView;
+import io.quarkiverse.raftconfig.api.problems.ProblemView;
+import io.quarkiverse.raftconfig.api.properties.ChangeView;
+import io.quarkiverse.raftconfig.api.properties.EffectView;
+import io.quarkiverse.raftconfig.api.properties.NotesView;
+import io.quarkiverse.raftconfig.api.properties.UsageView;
+import io.quarkiverse.raftconfig.api.writes.DriftView;
+import io.quarkiverse.raftconfig.api.writes.ImportNotes;
+import io.quarkiverse.raftconfig.api.writes.OutcomeView;
+import io.quarkiverse.raftconfig.api.writes.WriteResults;
+import io.quarkiverse.raftconfig.api.writes.WriteView;
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.rejection.ReasonCode;
 import io.quarkiverse.raftconfig.rest.http.ApiCall;
-import io.quarkiverse.raftconfig.rest.http.Json;
 import io.quarkiverse.raftconfig.rest.http.MediaTypes;
+import io.quarkiverse.raftconfig.rest.http.Responses;
 
 /**
  * The response to an import as plain text, for the log of a pipeline and the comment of a pull request. It is made from the
- * JSON, so it can't show a secret. No value or comment begins a line, so none can end a code block or be a command to a runner.
+ * same records as the JSON, so it can't show a secret. No value or comment begins a line, so none can end a code block or be a
+ * command to a runner.
  */
 public final class ImportTextReport {
     /** GitHub accepts comments of 65,536 characters. */
@@ -38,152 +52,191 @@ public final class ImportTextReport {
     private ImportTextReport() {
     }
 
-    public static Response ifWanted(ApiCall call, Response json) {
-        return !call.wantsOnlyText() ? json
-                : Response.fromResponse(json)
-                        .entity(of(Json.readObject((byte[]) json.getEntity())).getBytes(StandardCharsets.UTF_8))
-                        .type(MediaTypes.TEXT.withCharset("UTF-8")).build();
-    }
-
-    /** Warnings come before the changes, because a long text is cut. */
-    static String of(JsonNode body) {
-        ImportTextReport text = new ImportTextReport();
-        Set<String> confirmed = new HashSet<>();
-        body.path("confirmed").forEach(it -> confirmed.add(it.asText()));
-        List<JsonNode> changes = new ArrayList<>();
-        (body.has("proposal") ? body.path("proposal") : body).path("changes").forEach(changes::add);
-        changes.removeIf(it -> confirmed.contains(it.path("name").asText()));
-
-        text.lines.add(summary(body, changes.size()) + keptSecrets(body));
-        text.addByReason("Rejected", body.path("violations"), "field", "message");
-        text.add("Changed by others", body.path("drift"), ImportTextReport::drift);
-        text.add("Secrets that keep their stored value", body.path("keptSecrets"), it -> "! " + it.asText());
-        text.add("Secrets that the store lacks", body.path("missingSecrets"), it -> "! " + it.asText());
-        text.add("Variables that match no declared property, and are stored under their own names",
-                body.path("unresolvedVariables"),
-                it -> "! " + it.asText());
-        text.add("Applications that could not check the values", body.path("unchecked"), it -> "! " + it.asText());
-        text.add("Applications that could not make all checks", body.path("partlyChecked"), it -> "! " + it.asText());
-        List<JsonNode> remaining = changes.stream().filter(it -> it.has("remaining")).map(it -> it.path("remaining")).toList();
-        text.add("Elements that the application keeps",
-                remaining.stream().flatMap(it -> it.path("elements").valueStream()).distinct().toList(),
-                it -> "! " + it.asText());
-        remaining.stream().limit(1).forEach(it -> text.lines.add(it.path("advice").asText() + "."));
-        text.add("Changes", changes, ImportTextReport::change);
-        text.addByReason("Left out", body.path("skipped"), "name", "reason");
-        text.add("Same value, written again to record the source", body.path("confirmed"), it -> "= " + it.asText());
-        return text.joined();
-    }
-
-    private static String summary(JsonNode body, int count) {
-        String changes = count == 0 ? "no changes" : count == 1 ? "1 change" : count + " changes";
-        if (body.has("violations")) {
-            boolean canSkip = body.path("code").asText().equals(ReasonCode.PARTLY_IMPORTABLE.id());
-            return "Nothing was imported." + (canSkip ? " To import the other properties, add skip=refused." : "");
-        } else if (body.has("title")) {
-            return body.path("title").asText() + ". " + body.path("detail").asText() + ".";
-        } else if (body.has("dryRun")) {
-            return "Dry run: " + changes + "."
-                    + (body.has("needsApproval") ? " A second person must approve the import." : "");
-        } else if (body.has("proposal")) {
-            return "Proposal " + body.path("proposal").path("revision").asText() + ": " + changes
-                    + (body.has("replacedProposal") ? ". It replaces your proposal " + body.path("replacedProposal").asText()
-                            : "")
-                    + ". Nothing changes until a second person approves it.";
+    /** @param body a {@link ProblemView} or a {@link WriteView} */
+    public static Response asWanted(ApiCall call, Response response, Record body) {
+        if (!call.wantsOnlyText()) {
+            return Responses.withBody(response, body);
         }
-        return "Imported" + (body.has("changes") ? ": " + changes : "") + ". The store is at revision "
-                + body.path("revision").asText() + ".";
+        ImportTextReport text = new ImportTextReport();
+        switch (body) {
+            case ProblemView problem -> text.addProblem(problem);
+            case WriteView(WriteResults.Imported imported, OutcomeView outcome) ->
+                text.addImport(imported.notes(), imported.changes(), outcome, changes -> summary(imported, outcome, changes));
+            case WriteView(WriteResults.Proposed proposed, OutcomeView outcome) when proposed
+                    .subject() instanceof ImportNotes notes ->
+                text.addImport(notes, proposed.proposal().changes(), outcome, changes -> summary(proposed, outcome, changes));
+            default -> throw new IllegalArgumentException("not the response to an import: " + body.getClass());
+        }
+        return Response.fromResponse(response).entity(text.joined().getBytes(StandardCharsets.UTF_8))
+                .type(MediaTypes.TEXT.withCharset("UTF-8")).build();
     }
 
-    private static String keptSecrets(JsonNode body) {
-        return !body.has("keptSecrets") ? ""
-                : " The values for stored secrets " + (body.has("dryRun") ? "would not be" : "were not")
+    private void addProblem(ProblemView problem) {
+        boolean canSkip = problem.code().equals(ReasonCode.PARTLY_IMPORTABLE.id());
+        lines.add(problem.violations().isEmpty() ? problem.title() + ". " + problem.detail() + "."
+                : "Nothing was imported." + (canSkip ? " To import the other properties, add skip=refused." : ""));
+        addByReason("Rejected", problem.violations(), ProblemView.Violation::field, it -> withHint(it.message(), it.reason()));
+        add("Changed by others", problem.drift(), ImportTextReport::drift);
+        add("Applications that could not check the values", problem.unchecked(), it -> "! " + it);
+    }
+
+    /**
+     * Warnings come before the changes, because a long text is cut.
+     *
+     * @param summary gets the number of changes in words
+     */
+    private void addImport(ImportNotes notes, @Nullable List<ChangeView> all, OutcomeView outcome,
+            UnaryOperator<String> summary) {
+        Set<String> confirmed = Set.copyOf(orEmpty(notes.confirmed()));
+        List<ChangeView> changes = orEmpty(all).stream().filter(it -> !confirmed.contains(it.name())).toList();
+        int count = changes.size();
+        lines.add(summary.apply(count == 0 ? "no changes" : count == 1 ? "1 change" : count + " changes")
+                + keptSecrets(notes, outcome));
+        add("Changed by others", notes.drift(), ImportTextReport::drift);
+        add("Secrets that keep their stored value", notes.keptSecrets(), it -> "! " + it);
+        add("Secrets that the store lacks", notes.missingSecrets(), it -> "! " + it);
+        add("Variables that match no declared property, and are stored under their own names", notes.unresolvedVariables(),
+                it -> "! " + it);
+        add("Applications that could not check the values", outcome.checks().unchecked(), it -> "! " + it);
+        add("Applications that could not make all checks", outcome.checks().partlyChecked(), it -> "! " + it);
+        List<UsageView.Remaining> remaining = changes.stream().flatMap(ImportTextReport::remaining).toList();
+        add("Elements that the application keeps", remaining.stream().flatMap(it -> it.elements().stream()).distinct().toList(),
+                it -> "! " + it);
+        remaining.stream().limit(1).forEach(it -> lines.add(it.advice() + "."));
+        add("Changes", changes, ImportTextReport::change);
+        addByReason("Left out", orEmpty(notes.skipped()), ImportNotes.Skipped::name, it -> withHint(it.reason(), it.details()));
+        add("Same value, written again to record the source", notes.confirmed(), it -> "= " + it);
+    }
+
+    private static <T> List<T> orEmpty(@Nullable List<T> list) {
+        return list == null ? List.of() : list;
+    }
+
+    private static Stream<UsageView.Remaining> remaining(ChangeView change) {
+        return Stream.ofNullable(change.effects() == null ? null : change.effects().usage().remaining());
+    }
+
+    private static String summary(WriteResults.Imported imported, OutcomeView outcome, String changes) {
+        if (outcome.dryRun()) {
+            return "Dry run: " + changes + "." + (imported.needsApproval() ? " A second person must approve the import." : "");
+        }
+        return "Imported" + (imported.changes() == null ? "" : ": " + changes) + ". The store is at revision "
+                + imported.revision() + ".";
+    }
+
+    private static String summary(WriteResults.Proposed proposed, OutcomeView outcome, String changes) {
+        if (outcome.dryRun()) {
+            return "Dry run: " + changes + ".";
+        }
+        return "Proposal " + proposed.proposal().revision() + ": " + changes
+                + (proposed.replacedProposal() == null ? "" : ". It replaces your proposal " + proposed.replacedProposal())
+                + ". Nothing changes until a second person approves it.";
+    }
+
+    private static String keptSecrets(ImportNotes notes, OutcomeView outcome) {
+        return notes.keptSecrets().isEmpty() ? ""
+                : " The values for stored secrets " + (outcome.dryRun() ? "would not be" : "were not")
                         + " applied. To write them, leave out secrets=missing.";
     }
 
-    private static String change(JsonNode change) {
-        String name = change.path("name").asText();
-        boolean isMasked = change.has("masked");
-        String value = isMasked ? "(secret)" : quoted(change.path("value"));
-        String old = isMasked || change.has("oldMasked") ? "(secret)" : quoted(change.path("old"));
-        List<JsonNode> replaced = change.path("replaces").valueStream().toList();
-        String what = switch (change.path("type").asText()) {
+    private static String change(ChangeView change) {
+        String name = change.name();
+        String value = change.masked() ? "(secret)" : quoted(change.value());
+        String old = change.masked() || change.oldMasked() ? "(secret)" : quoted(change.old());
+        List<NotesView.Replaced> replaced = change.notes() == null ? List.of() : change.notes().replaces();
+        String what = switch (change.type()) {
             case "NEW" -> replaced.isEmpty() ? "+ " + name + ": " + value
-                    : "~ " + name + ": " + deployed(replaced.get(0)) + " -> " + value;
+                    : "~ " + name + ": " + deployed(replaced.getFirst()) + " -> " + value;
             case "REMOVE" -> "- " + name + ": " + old;
             default -> "~ " + name + ": " + old + " -> " + value
-                    + (!isMasked && old.equals(value) && value.endsWith("...") ? " differs after this" : "");
+                    + (!change.masked() && old.equals(value) && value.endsWith("...") ? " differs after this" : "");
         };
-        List<String> notes = new ArrayList<>();
-        if (change.path("effect").asText().equals("unknown")) {
-            notes.add("effect unknown");
-        } else if (change.has("inactiveProfile")) {
-            notes.add("inactive profile");
-        } else if (change.has("effect")) {
-            String effect = change.path("effect").asText();
-            boolean isPartly = effect.equals("live") && change.has("keptBy");
-            notes.add(effect.equals("restart") ? "after a restart" : isPartly ? "live, in part after a restart" : effect);
-        }
-        List<String> users = change.path("usedBy").findValuesAsText("application").stream().distinct().toList();
-        if (users.size() > 1) {
-            notes.add("used by " + PropertyName.shortened(users, application -> application));
-        }
-        for (JsonNode each : replaced) {
-            String source = each.path("source").asText();
-            notes.add(replaced.size() == 1 ? "replaces the value from " + source
-                    : "replaces " + deployed(each) + " from " + source + " in " + each.path("application").asText());
-        }
-        if (change.has("shadowedBy")) {
-            notes.add("overridden");
-        }
-        for (JsonNode hidden : change.path("hides")) {
-            notes.add("hides " + hidden.path("name").asText()
-                    + (hidden.has("masked") ? "" : ": " + quoted(hidden.path("value"))));
-        }
-        String plain = ParsedName.of(name).withoutProfile();
-        if (change.at("/remaining/elements").valueStream().anyMatch(it -> ParsedName.isBelow(it.asText(), plain))) {
-            notes.add("but the deployed element stays");
-        }
-        if (change.has("didYouMean")) {
-            notes.add("did you mean " + change.path("didYouMean").asText() + "?");
-        }
-        if (change.has("needsTrial")) {
-            notes.add("needs a trial");
-        }
-        if (change.has("needsApproval")) {
-            notes.add("needs approval");
-        }
+        List<String> notes = notes(change);
         return notes.isEmpty() ? what : what + " (" + String.join(", ", notes) + ")";
     }
 
-    private static String deployed(JsonNode replaced) {
-        return replaced.has("masked") ? "(hidden)" : quoted(replaced.path("value"));
+    /** The changes of a proposal have no effects. */
+    private static List<String> notes(ChangeView change) {
+        EffectView effects = change.effects();
+        NotesView more = Objects.requireNonNullElse(change.notes(), NotesView.NONE);
+        List<String> notes = new ArrayList<>();
+        if (effects != null) {
+            notes.add(effect(effects.usage()));
+            List<String> users = orEmpty(effects.usedBy()).stream().map(EffectView.User::application).distinct().toList();
+            if (users.size() > 1) {
+                notes.add("used by " + PropertyName.shortened(users, application -> application));
+            }
+        }
+        for (NotesView.Replaced each : more.replaces()) {
+            notes.add(more.replaces().size() == 1 ? "replaces the value from " + each.source()
+                    : "replaces " + deployed(each) + " from " + each.source() + " in " + each.application());
+        }
+        if (effects != null && effects.usage().shadowedBy() != null) {
+            notes.add("overridden");
+        }
+        for (NotesView.Hidden hidden : more.hides()) {
+            notes.add("hides " + hidden.name() + (hidden.content().masked() ? "" : ": " + quoted(hidden.content().value())));
+        }
+        String plain = ParsedName.of(change.name()).withoutProfile();
+        if (remaining(change).flatMap(it -> it.elements().stream()).anyMatch(it -> ParsedName.isBelow(it, plain))) {
+            notes.add("but the deployed element stays");
+        }
+        String similar = more.didYouMean() != null || effects == null ? more.didYouMean() : effects.usage().didYouMean();
+        if (similar != null) {
+            notes.add("did you mean " + similar + "?");
+        }
+        if (effects != null && effects.needsTrial()) {
+            notes.add("needs a trial");
+        }
+        if (effects != null && effects.needsApproval()) {
+            notes.add("needs approval");
+        }
+        return notes;
     }
 
-    private static String drift(JsonNode drift) {
-        String by = drift.path("by").asText();
-        String at = drift.path("at").asText().replaceFirst("\\.\\d+", "");
-        String who = (by.isEmpty() ? "" : " by " + by) + " in revision " + drift.path("revision").asText();
-        String why = drift.hasNonNull("comment") ? ": " + quoted(drift.path("comment")) : "";
-        return "! " + drift.path("name").asText() + switch (drift.path("kind").asText()) {
-            case "WRITTEN" -> " was written" + who + " at " + at + why;
-            case "REMOVED" -> " was removed" + who + " at " + at + why;
+    private static String effect(UsageView usage) {
+        if (usage.effect().equals("unknown")) {
+            return "effect unknown";
+        } else if (usage.inactiveProfile()) {
+            return "inactive profile";
+        }
+        boolean isPartly = usage.effect().equals("live") && !usage.keptBy().isEmpty();
+        return usage.effect().equals("restart") ? "after a restart"
+                : isPartly ? "live, in part after a restart" : usage.effect();
+    }
+
+    private static String deployed(NotesView.Replaced replaced) {
+        return replaced.content().masked() ? "(hidden)" : quoted(replaced.content().value());
+    }
+
+    private static String drift(DriftView drift) {
+        DriftView.Deployment deployment = drift.deployment();
+        DriftView.Author author = drift.author();
+        if (deployment != null) {
+            return "! " + drift.name() + " is overridden by " + deployment.source() + " in the deployment of "
+                    + deployment.application();
+        } else if (author == null) {
+            return "! " + drift.name() + " is new, or was removed in a revision that the history no longer has";
+        }
+        String at = author.at().replaceFirst("\\.\\d+", "");
+        String who = (author.by().isEmpty() ? "" : " by " + author.by()) + " in revision " + author.revision();
+        String why = author.comment() == null ? "" : ": " + quoted(author.comment());
+        return "! " + drift.name() + switch (drift.kind()) {
             case "PLANNED" -> " has a change for " + at + ", planned" + who + why;
-            case "OVERRIDDEN" -> " is overridden by " + drift.path("source").asText() + " in the deployment of "
-                    + drift.path("application").asText();
-            default -> " is new, or was removed in a revision that the history no longer has";
+            case "REMOVED" -> " was removed" + who + " at " + at + why;
+            default -> " was written" + who + " at " + at + why;
         };
     }
 
-    private static String quoted(JsonNode value) {
-        String text = value.asText();
+    private static String quoted(@Nullable String value) {
+        String text = String.valueOf(value);
         boolean isLong = text.codePointCount(0, text.length()) > VALUE_LENGTH_MAX;
         String shown = isLong ? text.substring(0, text.offsetByCodePoints(0, VALUE_LENGTH_MAX)) : text;
         return '"' + shown.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n") + (isLong ? "\"..." : "\"");
     }
 
-    private void add(String heading, Iterable<JsonNode> entries, Function<JsonNode, String> line) {
-        if (entries.iterator().hasNext()) {
+    private <T> void add(String heading, @Nullable List<T> entries, Function<T, String> line) {
+        if (entries != null && !entries.isEmpty()) {
             lines.add("");
             lines.add(heading + ":");
             entries.forEach(it -> lines.add(line.apply(it)));
@@ -191,17 +244,16 @@ public final class ImportTextReport {
     }
 
     /** Most lines of an application's file may have the same reason. */
-    private void addByReason(String heading, JsonNode entries, String nameField, String reasonField) {
+    private <T> void addByReason(String heading, List<T> entries, Function<T, String> nameOf, Function<T, String> reasonOf) {
         Map<String, List<String>> names = new LinkedHashMap<>();
-        entries.forEach(it -> names.computeIfAbsent(withHint(it.path(reasonField).asText(), it), reason -> new ArrayList<>())
-                .add(it.path(nameField).asText()));
+        entries.forEach(it -> names.computeIfAbsent(reasonOf.apply(it), reason -> new ArrayList<>()).add(nameOf.apply(it)));
         if (!names.isEmpty()) {
             lines.add("");
             lines.add(heading + ":");
         }
         names.forEach((reason, all) -> {
             if (all.size() == 1) {
-                lines.add("! " + all.get(0) + " " + reason);
+                lines.add("! " + all.getFirst() + " " + reason);
             } else {
                 lines.add("! Each of the next " + all.size() + " properties " + reason);
                 all.forEach(name -> lines.add("!   " + name));
@@ -209,8 +261,8 @@ public final class ImportTextReport {
         });
     }
 
-    private static String withHint(String message, JsonNode entry) {
-        return entry.has("hint") ? message + (message.endsWith("?") ? " " : ". ") + entry.path("hint").asText() : message;
+    private static String withHint(String message, ReasonView reason) {
+        return reason.hint() == null ? message : message + (message.endsWith("?") ? " " : ". ") + reason.hint();
     }
 
     private String joined() {

@@ -22,12 +22,12 @@ import jakarta.ws.rs.core.Response.ResponseBuilder;
 
 import org.jspecify.annotations.Nullable;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
-
 import io.quarkiverse.raftconfig.LimitExceeded;
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.ReadOptions;
 import io.quarkiverse.raftconfig.RevisionMismatch;
+import io.quarkiverse.raftconfig.api.properties.ChangeView;
+import io.quarkiverse.raftconfig.api.writes.WriteResults;
 import io.quarkiverse.raftconfig.fleet.checks.model.ApplicationBuild;
 import io.quarkiverse.raftconfig.properties.command.Outcome;
 import io.quarkiverse.raftconfig.properties.command.Transaction.Change;
@@ -54,7 +54,6 @@ import io.quarkiverse.raftconfig.rest.files.FlagdFile;
 import io.quarkiverse.raftconfig.rest.files.NonConfigFileDetector;
 import io.quarkiverse.raftconfig.rest.http.ApiCall;
 import io.quarkiverse.raftconfig.rest.http.ETags;
-import io.quarkiverse.raftconfig.rest.http.Json;
 import io.quarkiverse.raftconfig.rest.http.MediaTypes;
 import io.quarkiverse.raftconfig.rest.http.MemoryClaim;
 import io.quarkiverse.raftconfig.rest.http.MemoryEstimates;
@@ -417,26 +416,22 @@ public final class PropertyFiles {
             // It was only proposed.
             throw new RevisionMismatch(Outcome.WHOLE_STATE, state.revision());
         }
-        return writeResponses.response(request, 200, done, draft.addTo(Json.object().put("revision", done)));
+        return writeResponses.response(request, 200, done, new WriteResults.Imported(done, draft.notes(), false, null));
     }
 
     private Uni<ResponseBuilder> response(CompletedWrite completed, ImportDraft draft) {
         WriteRequest request = draft.file().request();
         if (completed.proposal() != null) {
-            return writeResponses.proposed(request, completed, draft.addTo(Json.object()));
+            return writeResponses.proposed(request, completed, draft.notes());
         }
         Outcome.Applied outcome = completed.applied();
-        ObjectNode view = draft.addTo(Json.object().put("revision", outcome.revision()));
-        if (outcome.tellsAll()) {
-            Set<String> confirmed = draft.confirmed().stream().map(Change::name).collect(Collectors.toSet());
-            if (request.isDryRun() && !request.skipsApproval()
-                    && outcome.results().stream().anyMatch(it -> names.needsApproval(it.name()))) {
-                view.put("needsApproval", true);
-            }
-            writeResponses.addChanges(request, view, outcome.results().stream().filter(it -> !confirmed.contains(it.name()))
-                    .map(draft::changeOf).filter(Objects::nonNull)
-                    .toList(), completed.checkResults());
-        }
-        return writeResponses.response(request, completed, 200, outcome.revision(), view);
+        Set<String> confirmed = draft.confirmed().stream().map(Change::name).collect(Collectors.toSet());
+        boolean needsApproval = outcome.tellsAll() && request.isDryRun() && !request.skipsApproval()
+                && outcome.results().stream().anyMatch(it -> names.needsApproval(it.name()));
+        List<ChangeView> changes = !outcome.tellsAll() ? null
+                : writeResponses.changes(request, outcome.results().stream().filter(it -> !confirmed.contains(it.name()))
+                        .map(draft::changeOf).filter(Objects::nonNull).toList(), completed.checkResults());
+        return writeResponses.response(request, completed, 200, outcome.revision(),
+                new WriteResults.Imported(outcome.revision(), draft.notes(), needsApproval, changes));
     }
 }

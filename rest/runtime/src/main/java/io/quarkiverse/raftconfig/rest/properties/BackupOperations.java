@@ -7,16 +7,14 @@ import java.util.function.Predicate;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.Response.ResponseBuilder;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
-
 import io.quarkiverse.raftconfig.OutcomeUnknown;
+import io.quarkiverse.raftconfig.api.writes.WriteResults;
 import io.quarkiverse.raftconfig.properties.bytes.MalformedStateException;
 import io.quarkiverse.raftconfig.properties.state.Backup;
 import io.quarkiverse.raftconfig.properties.state.StoredToken;
 import io.quarkiverse.raftconfig.rest.access.Caller;
 import io.quarkiverse.raftconfig.rest.http.ApiCall;
 import io.quarkiverse.raftconfig.rest.http.ETags;
-import io.quarkiverse.raftconfig.rest.http.Json;
 import io.quarkiverse.raftconfig.rest.http.MediaTypes;
 import io.quarkiverse.raftconfig.rest.http.MemoryEstimates;
 import io.quarkiverse.raftconfig.rest.http.Problem;
@@ -110,19 +108,14 @@ public final class BackupOperations {
     }
 
     private Uni<ResponseBuilder> restored(Backup backup, WriteRequest request) {
-        ObjectNode view = Json.object().put("revision", backup.revision())
-                .put("properties", backup.state().visible().table().properties().size())
-                .put("clusterId", backup.clusterId())
-                .put("nodeId", backup.nodeId())
-                .put("takenAt", Instant.ofEpochMilli(backup.takenAtMillis()).toString());
+        var state = backup.state().visible();
         // Those that were withdrawn since are valid again.
-        for (StoredToken token : backup.state().visible().tokens()) {
-            ObjectNode entry = PropertyViews.token(token);
-            view.withArray("tokens").add(isValid.test(token) ? entry : entry.put("invalid", true));
-        }
-        if (backup.state().visible().hasWebhooks()) {
-            view.put("pausedWebhooks", backup.state().visible().webhooks().size());
-        }
+        List<WriteResults.RestoredToken> tokens = state.tokens().stream()
+                .map(it -> new WriteResults.RestoredToken(PropertyViews.token(it), !isValid.test(it))).toList();
+        var view = new WriteResults.Restored(backup.revision(), state.table().properties().size(), backup.clusterId(),
+                backup.nodeId(),
+                Instant.ofEpochMilli(backup.takenAtMillis()).toString(), tokens,
+                state.hasWebhooks() ? state.webhooks().size() : null);
         return writeResponses.response(request, 200, backup.revision(), view);
     }
 }

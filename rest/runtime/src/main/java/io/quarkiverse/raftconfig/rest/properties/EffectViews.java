@@ -14,11 +14,11 @@ import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-
 import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.Property;
+import io.quarkiverse.raftconfig.api.properties.EffectView;
+import io.quarkiverse.raftconfig.api.properties.NotesView;
+import io.quarkiverse.raftconfig.api.properties.UsageView;
 import io.quarkiverse.raftconfig.fleet.checks.model.ApplicationBuild;
 import io.quarkiverse.raftconfig.fleet.checks.model.BuildConstraints;
 import io.quarkiverse.raftconfig.fleet.checks.model.ChangeEffect;
@@ -28,11 +28,11 @@ import io.quarkiverse.raftconfig.fleet.checks.model.PropertyCheckResult;
 import io.quarkiverse.raftconfig.fleet.checks.model.PropertyUsage;
 import io.quarkiverse.raftconfig.properties.command.Transaction.Change;
 import io.quarkiverse.raftconfig.properties.name.FeatureFlags;
+import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.secrets.SecretClassifier;
 import io.quarkiverse.raftconfig.properties.state.HypotheticalState;
 import io.quarkiverse.raftconfig.rest.access.Rights;
-import io.quarkiverse.raftconfig.rest.http.PropertyViews;
 import io.quarkiverse.raftconfig.runtime.source.OverrideResolver;
 import io.quarkiverse.raftconfig.runtime.usage.ReplacedValueFinder;
 import io.quarkiverse.raftconfig.runtime.usage.UsageReporter;
@@ -56,30 +56,32 @@ public record EffectViews(UsageReporter usageReporter, ApplicationChecks values,
             .thenComparing(usage -> usage.shadowedBy() != null).thenComparing(PropertyUsage::effect)
             .thenComparing(usage -> usage.didYouMean() == null && usage.ignoredBy().isEmpty());
 
-    public static ObjectNode add(ObjectNode view, PropertyUsage usage, boolean isOfInactiveProfile) {
-        view.put("effect", usage.effect().toString());
-        if (isOfInactiveProfile) {
-            view.put("inactiveProfile", true);
-        }
-        addIfAny(view, "ignoredBy", usage.ignoredBy());
-        if (usage.didYouMean() != null) {
-            view.put("didYouMean", usage.didYouMean());
-        }
-        addIfAny(view, "keptBy", usage.keptBy());
-        if (!usage.remaining().isEmpty()) {
-            addIfAny(view.putObject("remaining").put("advice", HOW_TO_REPLACE), "elements", usage.remaining());
-        }
+    public static UsageView usage(PropertyUsage usage, boolean isOfInactiveProfile) {
         PropertyUsage.Shadow shadow = usage.shadowedBy();
-        if (shadow != null) {
-            PropertyViews.addShadow(view, new OverrideResolver.Winner(shadow.name(), shadow.source(), shadow.ordinal()));
-        }
-        return view;
+        return new UsageView(usage.effect().toString(), isOfInactiveProfile, usage.ignoredBy(), usage.didYouMean(),
+                usage.keptBy(),
+                usage.remaining().isEmpty() ? null : new UsageView.Remaining(HOW_TO_REPLACE, usage.remaining()),
+                shadow == null ? null : new UsageView.Shadow(shadow.source(), shadow.ordinal(), shadow.name(), null, null));
     }
 
-    public static void addIfAny(ObjectNode view, String field, List<String> texts) {
-        if (!texts.isEmpty()) {
-            texts.forEach(view.putArray(field)::add);
-        }
+    static boolean needsAdmin(String name, NameRules rules) {
+        return rules.haveApprovals() && rules.isForAdministrators(name);
+    }
+
+    /** Applications suggest a similar flag for each write of one. {@link OfWrite#similarFlag} decides whether one is shown. */
+    static EffectView withoutSimilarFlags(EffectView view) {
+        return view.with(withoutSimilarFlag(view.usage()), view.usedBy() == null ? null
+                : view.usedBy().stream()
+                        .map(it -> new EffectView.User(it.application(), it.build(), withoutSimilarFlag(it.usage()))).toList());
+    }
+
+    private static UsageView withoutSimilarFlag(UsageView usage) {
+        return usage.didYouMean() != null && FeatureFlags.isName(usage.didYouMean()) && isLive(usage) ? usage.suggesting(null)
+                : usage;
+    }
+
+    static boolean isLive(UsageView usage) {
+        return usage.effect().equals(ChangeEffect.LIVE.toString());
     }
 
     /**
@@ -109,11 +111,11 @@ public record EffectViews(UsageReporter usageReporter, ApplicationChecks values,
         }
 
         /**
-         * Adds the usage by the application on this node. If that does not use the name, adds the soonest usage by another.
+         * The usage by the application on this node. If that does not use the name, the soonest usage by another.
          *
          * @param winner as in {@code UsageReporter.ofWrite}. Not called for a name of another application
          */
-        public void add(ObjectNode view, String name, Supplier<OverrideResolver.@Nullable Winner> winner) {
+        EffectView effectOf(String name, boolean needsTrial, Supplier<OverrideResolver.@Nullable Winner> winner) {
             SortedMap<ApplicationBuild, PropertyUsage> all = new TreeMap<>();
             checkResults.propertyResults(name)
                     .forEach((other, propertyResult) -> all.put(other, onAllInstances(other, name, propertyResult.usage())));
@@ -121,31 +123,31 @@ public record EffectViews(UsageReporter usageReporter, ApplicationChecks values,
                     : onAllInstances(build, name,
                             usageReporter.ofWrite(name, this::after, winner.get()).waitingIn(waiting().get(name)));
             PropertyUsage elsewhere = all.values().stream().min(SOONEST).orElse(here);
+            UsageView shown;
             if (usageReporter.usageAnalyzer().isOfInactiveProfile(name)) {
-                EffectViews.add(view, elsewhere, all.isEmpty() && checkResults.withProfileOf(name).isEmpty());
+                shown = usage(elsewhere, all.isEmpty() && checkResults.withProfileOf(name).isEmpty());
             } else {
                 boolean isOnlyElsewhere = !here.isUsed()
                         && (elsewhere.isUsed() || (here.equals(PropertyUsage.UNUSED) && elsewhere.shadowedBy() == null));
-                EffectViews.add(view, isOnlyElsewhere ? elsewhere : here, false);
+                shown = usage(isOnlyElsewhere ? elsewhere : here, false);
                 all.put(build, here);
             }
-            if (view.path("effect").asText().equals(ChangeEffect.UNUSED.toString())
+            if (shown.effect().equals(ChangeEffect.UNUSED.toString())
                     && (all.values().stream().anyMatch(it -> it.effect() == ChangeEffect.UNKNOWN)
                             || !checkResults.silentAbout(name).isEmpty())) {
-                view.put("effect", ChangeEffect.UNKNOWN.toString());
+                shown = shown.withEffect(ChangeEffect.UNKNOWN.toString());
             }
-            if (checkResults.byBuild() != null) {
-                addUsers(view.putArray("usedBy"), all);
-            }
-            addOverridingInstances(view, name);
+            NameRules names = usageReporter.names();
+            return new EffectView(shown, checkResults.byBuild() == null ? null : users(all), overridingInstances(name),
+                    names.needsApproval(name), needsAdmin(name, names), needsTrial);
         }
 
         /** Only one instance of each build was asked, and the others may have another environment or {@code startup.values}. */
-        private void addOverridingInstances(ObjectNode view, String name) {
-            overriding.stream().filter(it -> it.getKey().mayReadOneOf(List.of(name)))
-                    .forEach(it -> nodesThatMiss(name, it.getValue()).forEach(node -> view
-                            .withArray("overriddenOn").addObject().put("application", it.getKey().application())
-                            .put("node", node)));
+        private List<EffectView.Instance> overridingInstances(String name) {
+            return overriding.stream().filter(it -> it.getKey().mayReadOneOf(List.of(name)))
+                    .flatMap(it -> nodesThatMiss(name, it.getValue())
+                            .map(node -> new EffectView.Instance(it.getKey().application(), node)))
+                    .toList();
         }
 
         private Stream<String> nodesThatMiss(String name, BuildConstraints announced) {
@@ -155,15 +157,15 @@ public record EffectViews(UsageReporter usageReporter, ApplicationChecks values,
             return Stream.concat(withOtherValue.stream(), withoutChanges.stream()).distinct();
         }
 
-        /** Adds the deployed values that {@code property} replaces. */
-        void addReplaced(ObjectNode view, Property property, Rights rights) {
+        /** The deployed values that {@code property} replaces. */
+        List<NotesView.Replaced> replacedBy(Property property, Rights rights) {
             if (replacedHere == null) {
                 // The write may have been made already. The values that it has overwritten don't matter.
                 HypotheticalState before = usageReporter.outdatedValueFinder().after(written.keySet().stream()
                         .map(name -> new Change(name, existed.contains(name) ? UNKNOWN : null, Expectation.none())).toList());
                 replacedHere = replacedValues.finder(before, after(), rights);
             }
-            replacedValues.add(view, property, replacedHere, checkResults, rights);
+            return replacedValues.of(property, replacedHere, checkResults, rights);
         }
 
         private PropertyUsage onAllInstances(ApplicationBuild of, String name, PropertyUsage ofOne) {
@@ -172,10 +174,11 @@ public record EffectViews(UsageReporter usageReporter, ApplicationChecks values,
         }
 
         /**
-         * Keeps {@code didYouMean} of a flag only if the write creates it, and the caller may read the similar one. The stored
-         * flags decide if no running application knows the name.
+         * Null unless the write creates the flag, and the caller may read the similar one. The stored flags decide if no
+         * running application knows the name.
          */
-        void suggestFlag(ObjectNode view, String name, boolean isNew, Rights rights) {
+        @Nullable
+        String similarFlag(String name, boolean isNew, Rights rights) {
             String similar = null;
             if (isNew && written.size() <= FeatureFlags.SUGGESTED_CHANGES_MAX) {
                 List<PropertyUsage> users = checkResults.propertyResults(name).values().stream().map(PropertyCheckResult::usage)
@@ -184,17 +187,10 @@ public record EffectViews(UsageReporter usageReporter, ApplicationChecks values,
                 if (usageReporter.schema().isFlag(name) && !usageReporter.usageAnalyzer().isOfInactiveProfile(name)) {
                     similar = usageReporter.similarFlag(name, after());
                 } else {
-                    similar = users.isEmpty() ? similarStoredFlag(name) : users.get(0).didYouMean();
+                    similar = users.isEmpty() ? similarStoredFlag(name) : users.getFirst().didYouMean();
                 }
             }
-            // Applications make their suggestion for each write of a flag.
-            Stream.concat(Stream.of(view), view.path("usedBy").valueStream())
-                    .filter(it -> FeatureFlags.isName(it.path("didYouMean").asText())
-                            && it.path("effect").asText().equals(ChangeEffect.LIVE.toString()))
-                    .forEach(it -> ((ObjectNode) it).remove("didYouMean"));
-            if (similar != null && rights.mayRead(similar)) {
-                view.put("didYouMean", similar);
-            }
+            return similar != null && rights.mayRead(similar) ? similar : null;
         }
 
         private @Nullable String similarStoredFlag(String name) {
@@ -240,16 +236,17 @@ public record EffectViews(UsageReporter usageReporter, ApplicationChecks values,
     }
 
     /** One entry for each application, or for each of its builds if they differ. */
-    private static void addUsers(ArrayNode users, SortedMap<ApplicationBuild, PropertyUsage> all) {
+    private static List<EffectView.User> users(SortedMap<ApplicationBuild, PropertyUsage> all) {
+        List<EffectView.User> users = new ArrayList<>();
         Map<String, Set<PropertyUsage>> byApplication = new HashMap<>();
         all.forEach((build, usage) -> byApplication.computeIfAbsent(build.application(), it -> new HashSet<>()).add(usage));
         Set<String> listed = new HashSet<>();
         all.forEach((build, usage) -> {
             boolean buildsDiffer = byApplication.getOrDefault(build.application(), Set.of()).size() > 1;
             if (usage.isUsed() && (buildsDiffer || listed.add(build.application()))) {
-                ObjectNode user = users.addObject().put("application", build.application());
-                add(buildsDiffer ? user.put("build", build.id()) : user, usage, false);
+                users.add(new EffectView.User(build.application(), buildsDiffer ? build.id() : null, usage(usage, false)));
             }
         });
+        return users;
     }
 }

@@ -1,11 +1,11 @@
 package io.quarkiverse.raftconfig.rest.properties;
 
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -13,12 +13,13 @@ import jakarta.ws.rs.core.Response.ResponseBuilder;
 
 import org.jspecify.annotations.Nullable;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-
 import io.quarkiverse.raftconfig.PlannedChange;
 import io.quarkiverse.raftconfig.PropertyChange;
 import io.quarkiverse.raftconfig.Revision;
+import io.quarkiverse.raftconfig.api.properties.DiffView;
+import io.quarkiverse.raftconfig.api.properties.PropertyHistory;
+import io.quarkiverse.raftconfig.api.properties.RevisionPage;
+import io.quarkiverse.raftconfig.api.properties.RevisionView;
 import io.quarkiverse.raftconfig.properties.command.Cause;
 import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
 import io.quarkiverse.raftconfig.properties.state.PlanEvent;
@@ -27,7 +28,6 @@ import io.quarkiverse.raftconfig.rest.access.Caller;
 import io.quarkiverse.raftconfig.rest.access.PropertySelection;
 import io.quarkiverse.raftconfig.rest.access.Rights;
 import io.quarkiverse.raftconfig.rest.http.ApiCall;
-import io.quarkiverse.raftconfig.rest.http.Json;
 import io.quarkiverse.raftconfig.rest.http.MemoryEstimates;
 import io.quarkiverse.raftconfig.rest.http.PageCursor;
 import io.quarkiverse.raftconfig.rest.http.Problem;
@@ -58,14 +58,15 @@ public final class HistoryReads {
             if (revisions.isEmpty() && state.find(name) == null && planned == null && proposal.isEmpty()) {
                 throw Problem.notFound("There is no property " + name + ", and the history has none");
             }
-            ObjectNode view = Json.object().put("name", name);
-            fill(call, view, state, before(cursor, revisions.stream()).map(it -> new Entry(it, List.of(), null)), limit,
-                    it -> inHistoryOfProperty(it.revision, state.causeOf(it.revision.revision())));
-            if (planned != null) {
-                view.set("planned", PropertyViews.planned(planned, client.hidden()));
-            }
-            proposal.ifPresent(it -> view.put("proposal", it.revision()));
-            return Responses.ok(view);
+            Listing page = page(call, before(cursor, revisions.stream()).map(it -> new Entry(it, List.of(), null)), limit);
+            List<PropertyHistory.Entry> entries = page.entries.stream()
+                    .map(it -> PropertyViews.propertyRevision(it.revision, state.causeOf(it.revision.revision()),
+                            client.hidden()))
+                    .toList();
+            return Responses
+                    .ok(new PropertyHistory(name, state.revision(), state.oldestRevision(), entries, tried(page), page.next,
+                            planned == null ? null : PropertyViews.planned(planned, client.hidden()),
+                            proposal.map(Proposal::revision).orElse(null)));
         });
     }
 
@@ -79,15 +80,15 @@ public final class HistoryReads {
         Instant since = time(call, "since", Instant.MIN);
         Instant until = time(call, "until", Instant.MAX);
         return read(call, selection).map(state -> {
-            ObjectNode view = Json.object();
             Stream<Entry> revisions = before(cursor,
                     state.newestFirst().takeWhile(it -> it.revision() >= state.oldestRevision()))
                     .filter(it -> it.by().toLowerCase(Locale.ROOT).contains(by))
                     .filter(it -> !it.at().isBefore(since) && it.at().isBefore(until))
                     .map(it -> Entry.of(it, selection, caller.rights(), state))
                     .filter(it -> it.isIn(selection));
-            fill(call, view, state, revisions, limit, entry -> view(entry, state));
-            return Responses.ok(view);
+            Listing page = page(call, revisions, limit);
+            return Responses.ok(new RevisionPage(state.revision(), state.oldestRevision(),
+                    page.entries.stream().map(it -> view(it, state)).toList(), tried(page), page.next));
         });
     }
 
@@ -153,10 +154,8 @@ public final class HistoryReads {
     }
 
     private ResponseBuilder difference(long from, long to, List<PropertyChange> changes) {
-        ObjectNode view = Json.object().put("from", from).put("to", to);
-        ArrayNode list = view.putArray("changes");
-        changes.forEach(it -> list.add(PropertyViews.change(it, client.hidden())));
-        return Responses.ok(view);
+        return Responses
+                .ok(new DiffView(from, to, changes.stream().map(it -> PropertyViews.change(it, client.hidden())).toList()));
     }
 
     static Problem noSuchRevision(long revision, ClientVisibleState state) {
@@ -167,31 +166,31 @@ public final class HistoryReads {
                 : "There is no revision " + revision + " yet. The newest is " + state.revision());
     }
 
-    /**
-     * Adds one page of revisions. If the oldest revisions are dropped between two requests, they are missing from the last
-     * page.
-     */
-    private void fill(ApiCall call, ObjectNode view, ClientVisibleState state, Stream<Entry> newestFirst, int limit,
-            Function<Entry, ObjectNode> each) {
-        view.put("revision", state.revision()).put("oldestRevision", state.oldestRevision());
-        ArrayNode list = view.putArray("revisions");
+    /** @param next null on the last page */
+    private record Listing(List<Entry> entries, @Nullable String next) {
+    }
+
+    /** If the oldest revisions are dropped between two requests, they are missing from the last page. */
+    private Listing page(ApiCall call, Stream<Entry> newestFirst, int limit) {
+        List<Entry> list = new ArrayList<>();
         long bytes = 0;
         for (Entry entry : newestFirst.limit(limit + 1).toList()) {
             if (list.size() == limit || bytes > PropertyViews.PAGE_BYTES) {
-                long last = list.get(list.size() - 1).get("revision").longValue();
-                view.put("next", new PageCursor(last, "").toString());
-                return;
+                return new Listing(list, new PageCursor(list.getLast().revision.revision(), "").toString());
             }
             call.memory().add(entry.memoryBytes());
-            list.add(each.apply(entry));
-            // Not a field of the revision, which is the same on all nodes.
-            if (client.fleet().pastTrials().wasTried(entry.revision)) {
-                view.withArray("tried").add(entry.revision.revision());
-            }
+            list.add(entry);
             bytes += entry.proposal == null ? 0 : entry.proposal.names().stream().mapToLong(String::length).sum();
             bytes += PropertyViews.sizeBytes(entry.revision.changes(), client.hidden())
                     + entry.plans.stream().mapToLong(it -> PropertyViews.sizeBytes(it.plan(), client.hidden())).sum();
         }
+        return new Listing(list, null);
+    }
+
+    /** Not a field of the revision, which is the same on all nodes. */
+    private List<Long> tried(Listing page) {
+        return page.entries.stream().map(Entry::revision).filter(client.fleet().pastTrials()::wasTried).map(Revision::revision)
+                .toList();
     }
 
     /** In lists of revisions, the cursor has only the last revision of the previous page. */
@@ -199,30 +198,18 @@ public final class HistoryReads {
         return newestFirst.filter(it -> cursor == null || it.revision() < cursor.revision());
     }
 
-    private ObjectNode inHistoryOfProperty(Revision revision, Cause cause) {
-        return withMaker(PropertyViews.propertyRevision(revision, cause, client.hidden()), cause);
-    }
-
-    private static ObjectNode withMaker(ObjectNode view, Cause cause) {
-        return cause.isPlanStep() ? view.put("byLeader", true) : view;
-    }
-
-    private ObjectNode view(Entry entry, ClientVisibleState state) {
+    private RevisionView view(Entry entry, ClientVisibleState state) {
         Cause cause = state.causeOf(entry.revision.revision());
-        ObjectNode view = withMaker(PropertyViews.revision(entry.revision, cause, client.hidden()), cause);
-        Proposal proposal = entry.proposal;
-        if (proposal != null) {
-            String event = proposal.revision() == entry.revision.revision() ? "proposed"
-                    : PropertyViews.outcome(cause).orElse("removed");
-            ArrayNode list = view.putObject("proposal").put("revision", proposal.revision()).put("by", proposal.by())
-                    .put("event", event).putArray("names");
-            proposal.names().stream().distinct().forEach(list::add);
-        }
-        if (!entry.plans.isEmpty()) {
-            ArrayNode list = view.putArray("plans");
-            entry.plans.forEach(it -> list.add(PropertyViews.event(it, client.hidden())));
-        }
-        return view;
+        return new RevisionView(PropertyViews.head(entry.revision, cause),
+                PropertyViews.changes(entry.revision, cause, client.hidden()),
+                cause.isPlanStep(), entry.proposal == null ? null : event(entry.proposal, entry.revision, cause),
+                entry.plans.stream().map(it -> PropertyViews.event(it, client.hidden(), false, false)).toList());
+    }
+
+    private static RevisionView.ProposalEvent event(Proposal proposal, Revision revision, Cause cause) {
+        String event = proposal.revision() == revision.revision() ? "proposed" : PropertyViews.outcome(cause).orElse("removed");
+        return new RevisionView.ProposalEvent(proposal.revision(), proposal.by(), event,
+                proposal.names().stream().distinct().toList());
     }
 
     /** A revision, what it has done to plans, and the proposal that it has made or ended. */

@@ -4,10 +4,10 @@ import java.util.List;
 
 import jakarta.ws.rs.core.Response.ResponseBuilder;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-
 import io.quarkiverse.raftconfig.PlannedChange;
+import io.quarkiverse.raftconfig.api.properties.PlanList;
+import io.quarkiverse.raftconfig.api.properties.PlanView;
+import io.quarkiverse.raftconfig.api.writes.CancelledPlan;
 import io.quarkiverse.raftconfig.properties.command.Transaction;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.properties.state.PlanEvent;
@@ -16,7 +16,6 @@ import io.quarkiverse.raftconfig.rest.access.PropertySelection;
 import io.quarkiverse.raftconfig.rest.access.Rights;
 import io.quarkiverse.raftconfig.rest.access.Rights.Right;
 import io.quarkiverse.raftconfig.rest.http.ApiCall;
-import io.quarkiverse.raftconfig.rest.http.Json;
 import io.quarkiverse.raftconfig.rest.http.MemoryEstimates;
 import io.quarkiverse.raftconfig.rest.http.PropertyViews;
 import io.quarkiverse.raftconfig.rest.http.Responses;
@@ -46,13 +45,10 @@ public final class PlanOperations {
         return client.read(call.readOptions()).plug(ResultDelivery.on(call.memory().workers())).map(state -> {
             List<PlannedChange> plans = state.plans().stream().filter(it -> selection.has(it.name())).toList();
             call.memory().add(plans.stream().mapToLong(it -> MemoryEstimates.ofShown(it.name(), it.value())));
-            ObjectNode view = Json.object().put("revision", state.revision());
-            ArrayNode list = view.putArray("plans");
-            plans.forEach(it -> list.add(PropertyViews.planned(it, client.hidden())));
-            ArrayNode dropped = view.putArray("dropped");
-            state.droppedPlans().stream().filter(it -> isShown(it, selection, caller.rights())).limit(DROPPED_MAX)
-                    .forEach(it -> dropped.add(PropertyViews.dropped(it, client.hidden())));
-            return Responses.ok(view);
+            List<PlanList.Dropped> dropped = state.droppedPlans().stream().filter(it -> isShown(it, selection, caller.rights()))
+                    .limit(DROPPED_MAX).map(it -> PropertyViews.dropped(it, client.hidden())).toList();
+            return Responses.ok(new PlanList(state.revision(),
+                    plans.stream().map(it -> PropertyViews.planned(it, client.hidden())).toList(), dropped));
         });
     }
 
@@ -73,10 +69,10 @@ public final class PlanOperations {
         return client.write(request.write(new CancelPlanWrite(name), cancel))
                 .flatMap(written -> {
                     if (written.proposal() != null) {
-                        return writeResponses.proposed(request, written, Json.object());
+                        return writeResponses.proposed(request, written, null);
                     }
-                    ObjectNode view = PropertyViews.planned(written.cancelled().get(0), client.hidden());
-                    return Uni.createFrom().item(Responses.ok(request.isDryRun() ? view.put("dryRun", true) : view));
+                    PlanView plan = PropertyViews.planned(written.cancelled().getFirst(), client.hidden());
+                    return Uni.createFrom().item(Responses.ok(new CancelledPlan(plan, request.isDryRun())));
                 });
     }
 }

@@ -1,5 +1,6 @@
 package io.quarkiverse.raftconfig.rest.properties;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,19 +13,17 @@ import jakarta.ws.rs.core.UriBuilder;
 
 import org.jspecify.annotations.Nullable;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-
 import io.quarkiverse.raftconfig.PlannedChange;
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.ReadOptions;
+import io.quarkiverse.raftconfig.api.properties.PropertyPage;
+import io.quarkiverse.raftconfig.api.properties.PropertyView;
 import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
 import io.quarkiverse.raftconfig.properties.state.ConfigTable;
 import io.quarkiverse.raftconfig.rest.access.Caller;
 import io.quarkiverse.raftconfig.rest.access.PropertySelection;
 import io.quarkiverse.raftconfig.rest.http.ApiCall;
 import io.quarkiverse.raftconfig.rest.http.ETags;
-import io.quarkiverse.raftconfig.rest.http.Json;
 import io.quarkiverse.raftconfig.rest.http.MediaTypes;
 import io.quarkiverse.raftconfig.rest.http.MemoryEstimates;
 import io.quarkiverse.raftconfig.rest.http.PageCursor;
@@ -99,8 +98,7 @@ public final class PropertyReads {
     /** @param properties one more than {@code limit} if there is a next page */
     private ResponseBuilder page(ApiCall call, PropertySelection selection, int limit, ConfigTable table,
             List<Property> properties) {
-        ObjectNode view = Json.object().put("revision", table.revision());
-        ArrayNode list = view.putArray("properties");
+        List<PropertyView> list = new ArrayList<>();
         // What is planned is shown with its property.
         Map<String, PlannedChange> plans = new HashMap<>();
         client.state().plans().forEach(it -> plans.put(it.name(), it));
@@ -112,22 +110,15 @@ public final class PropertyReads {
             if (list.size() == limit || bytes > PropertyViews.PAGE_BYTES) {
                 break;
             }
-            ObjectNode one = PropertyViews.stored(property, client.state(), client.hidden());
-            Long proposal = proposals.get(property.name());
-            if (proposal != null) {
-                one.put("proposal", proposal);
-            }
             PlannedChange planned = plans.get(property.name());
-            list.add(planned == null ? one : one.set("planned", PropertyViews.planned(planned, client.hidden())));
+            list.add(PropertyViews.stored(property, client.state(), client.hidden()).with(proposals.get(property.name()),
+                    planned == null ? null : PropertyViews.planned(planned, client.hidden())));
             bytes += PropertyViews.sizeBytes(property, client.hidden());
         }
-        ResponseBuilder response = Response.ok().type(MediaTypes.JSON).header("ETag", ETags.of(table.revision()));
-        if (properties.size() > list.size()) {
-            String next = new PageCursor(table.revision(), properties.get(list.size() - 1).name()).toString();
-            view.put("next", next);
-            response.header("Link", link(call, selection.prefix(), limit, next));
-        }
-        return response.entity(Json.bytes(view));
+        String next = properties.size() == list.size() ? null
+                : new PageCursor(table.revision(), list.getLast().name()).toString();
+        return Responses.ok(new PropertyPage(table.revision(), list, next)).header("ETag", ETags.of(table.revision()))
+                .header("Link", next == null ? null : link(call, selection.prefix(), limit, next));
     }
 
     /** The header {@code Link}, for the next page. */

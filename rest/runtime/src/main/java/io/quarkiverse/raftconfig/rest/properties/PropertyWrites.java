@@ -14,6 +14,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
 import io.quarkiverse.raftconfig.Expectation;
+import io.quarkiverse.raftconfig.api.writes.WriteRequests;
+import io.quarkiverse.raftconfig.api.writes.WriteResults;
 import io.quarkiverse.raftconfig.properties.command.Outcome;
 import io.quarkiverse.raftconfig.properties.command.Transaction;
 import io.quarkiverse.raftconfig.properties.command.Transaction.Change;
@@ -55,18 +57,21 @@ public final class PropertyWrites {
         RequestChecks checks = call.checks();
         checks.name("name", name);
         WriteRequest request = WriteRequest.of(call, WriteRoute.PUT);
-        ObjectNode body = isText
-                ? Json.object().put("value", TextDecoder.decode(call.body(), MediaTypes.charset(call.headers())))
-                : call.anyJson();
-        checks.knownFields(body, "", "comment", "value");
+        WriteRequests.Put body = isText
+                ? new WriteRequests.Put(null, TextDecoder.decode(call.body(), MediaTypes.charset(call.headers())))
+                : putOf(call.anyJson(), checks);
+        call.throwIfInvalid();
+        Change change = new Change(name, body.value(), request.precondition().expectation());
+        return write(request, transaction(request, body.comment(), List.of(change)), completed -> written(completed, request));
+    }
+
+    private static WriteRequests.Put putOf(ObjectNode body, RequestChecks checks) {
+        checks.knownFields(body, "", WriteRequests.Put.class);
         String value = checks.text(body.get("value"), "value");
         if (value == null) {
             checks.addViolation("value", "is required, and must not be null");
         }
-        String comment = checks.comment(body);
-        call.throwIfInvalid();
-        Change change = new Change(name, value, request.precondition().expectation());
-        return write(request, transaction(request, comment, List.of(change)), completed -> written(completed, request));
+        return new WriteRequests.Put(checks.comment(body), value == null ? "" : value);
     }
 
     public Uni<ResponseBuilder> delete(ApiCall call, String name) {
@@ -90,7 +95,7 @@ public final class PropertyWrites {
         call.throwIfInvalid();
         return write(request,
                 transaction(request, null, changes).expecting(request.matchedRevision()).withExpectedPrefix(prefix),
-                completed -> writeResponses.changed(request, completed, Json.object()));
+                completed -> writeResponses.changed(request, completed, changed -> changed));
     }
 
     /** Makes one of two lists of changes, depending on conditions. */
@@ -108,7 +113,7 @@ public final class PropertyWrites {
                 .comparing(body.compare(), body.failure()).expecting(request.matchedRevision())
                 .withExpectedPrefix(prefix);
         return write(request, transaction, completed -> writeResponses.changed(request, completed,
-                Json.object().put("succeeded", completed.applied().succeeded())));
+                changed -> new WriteResults.Transacted(completed.applied().succeeded(), changed)));
     }
 
     /**
@@ -152,7 +157,7 @@ public final class PropertyWrites {
         return client.write(request.write(ChangeWrite.KIND, transaction))
                 .flatMap(completed -> request.memory().run(() -> completed.proposal() == null
                         ? response.apply(completed)
-                        : writeResponses.proposed(request, completed, Json.object())));
+                        : writeResponses.proposed(request, completed, null)));
     }
 
     private Uni<ResponseBuilder> written(CompletedWrite completed, WriteRequest request) {

@@ -9,14 +9,15 @@ import java.util.function.Predicate;
 
 import jakarta.ws.rs.core.Response.ResponseBuilder;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.PropertyChange;
 import io.quarkiverse.raftconfig.ReadOptions;
 import io.quarkiverse.raftconfig.RevisionMismatch;
 import io.quarkiverse.raftconfig.WriteOptions;
+import io.quarkiverse.raftconfig.api.properties.ProposalList;
+import io.quarkiverse.raftconfig.api.properties.ProposalView;
+import io.quarkiverse.raftconfig.api.writes.RemovedProposal;
+import io.quarkiverse.raftconfig.api.writes.WriteResults;
 import io.quarkiverse.raftconfig.fleet.MemberFleet;
 import io.quarkiverse.raftconfig.fleet.trials.host.CoordinatedTrial;
 import io.quarkiverse.raftconfig.properties.command.Cause;
@@ -30,7 +31,6 @@ import io.quarkiverse.raftconfig.rest.access.Caller;
 import io.quarkiverse.raftconfig.rest.access.Rights;
 import io.quarkiverse.raftconfig.rest.access.Rights.Right;
 import io.quarkiverse.raftconfig.rest.http.ApiCall;
-import io.quarkiverse.raftconfig.rest.http.Json;
 import io.quarkiverse.raftconfig.rest.http.MemoryEstimates;
 import io.quarkiverse.raftconfig.rest.http.Problem;
 import io.quarkiverse.raftconfig.rest.http.PropertyViews;
@@ -72,32 +72,26 @@ public final class ProposalOperations {
         return client.read(call.readOptions()).plug(ResultDelivery.on(call.memory().workers())).map(state -> {
             List<Proposal> open = state.proposals().stream().filter(isShown).toList();
             open.forEach(it -> call.memory().add(MemoryEstimates.ofShown(state.differenceOf(it).changes())));
-            ObjectNode view = Json.object().put("revision", state.revision());
-            ArrayNode list = view.putArray("proposals");
-            open.forEach(it -> list
-                    .add(withFailedTrial(withConfirmed(PropertyViews.proposal(it, state, client.hidden()), it, state),
-                            it.revision())));
-            ArrayNode ended = view.putArray("ended");
-            state.narrowedTo(prefix).endedProposals().filter(it -> isShown.test(it.proposal()))
+            List<ProposalList.Ended> ended = state.narrowedTo(prefix).endedProposals().filter(it -> isShown.test(it.proposal()))
                     .map(it -> ended(it, state.causeOf(it.end().revision()))).flatMap(Optional::stream).limit(ENDED_MAX)
-                    .forEach(ended::add);
-            return Responses.ok(view);
+                    .toList();
+            return Responses.ok(new ProposalList(state.revision(), open.stream().map(it -> view(it, state)).toList(), ended));
         });
     }
 
     /** Empty if the proposal was neither approved, rejected nor withdrawn, but removed by a rollback or a retirement. */
-    private static Optional<ObjectNode> ended(Proposal.Ended ended, Cause cause) {
+    private static Optional<ProposalList.Ended> ended(Proposal.Ended ended, Cause cause) {
         return PropertyViews.outcome(cause).map(outcome -> PropertyViews.ended(ended, cause, outcome));
     }
 
-    /** Adds the properties that a proposed import only writes again to record its source, as its own response does. */
-    private ObjectNode withConfirmed(ObjectNode view, Proposal proposal, ClientVisibleState state) {
-        if (state.operationOf(proposal).text(Cause.Detail.SOURCE) != null) {
-            // The same value is a change if it cancels a plan.
-            state.differenceOf(proposal).changes().stream().filter(it -> keepsValue(it) && state.planOf(it.name()) == null)
-                    .forEach(it -> view.withArray("confirmed").add(it.name()));
+    /** The properties that a proposed import only writes again to record its source, as in its own response. */
+    private List<String> confirmed(Proposal proposal, ClientVisibleState state) {
+        if (state.operationOf(proposal).text(Cause.Detail.SOURCE) == null) {
+            return List.of();
         }
-        return view;
+        // The same value is a change if it cancels a plan.
+        return state.differenceOf(proposal).changes().stream().filter(it -> keepsValue(it) && state.planOf(it.name()) == null)
+                .map(PropertyChange::name).toList();
     }
 
     /** The values of secrets are never compared. */
@@ -108,12 +102,11 @@ public final class ProposalOperations {
                 && before.value().equals(after.value());
     }
 
-    private ObjectNode withFailedTrial(ObjectNode view, long proposal) {
-        CoordinatedTrial.Failure failed = client.fleet().pastTrials().failureOf(proposal);
-        if (failed != null) {
-            view.putObject("failedTrial").put("at", failed.at().toString()).put("reason", failed.reason());
-        }
-        return view;
+    private ProposalView view(Proposal proposal, ClientVisibleState state) {
+        CoordinatedTrial.Failure failed = client.fleet().pastTrials().failureOf(proposal.revision());
+        ProposalView view = PropertyViews.proposal(proposal, state, client.hidden());
+        return view.with(view.changes(), confirmed(proposal, state),
+                failed == null ? null : new ProposalView.FailedTrial(failed.at().toString(), failed.reason()));
     }
 
     /** The body has nothing, or a JSON object without fields. */
@@ -121,7 +114,7 @@ public final class ProposalOperations {
         boolean sendsEvents = call.wantsEvents(true);
         RequestChecks checks = call.checks();
         if (call.body().length > 0) {
-            checks.knownFields(call.json(), "");
+            checks.noFields(call.json());
         }
         Long named = checks.revision("revision", revision);
         WriteRequest request = WriteRequest.of(call, WriteRoute.APPROVE);
@@ -148,8 +141,7 @@ public final class ProposalOperations {
                             ScheduleParameters.read(proposal.options().begins(), proposal.options().ends(),
                                     new RequestChecks()));
                     boolean isRepeated = state.proposal(number) == null;
-                    ObjectNode view = withConfirmed(Json.object(), proposal,
-                            isRepeated ? state.narrowedTo(prefix).asOf(number) : state);
+                    List<String> confirmed = confirmed(proposal, isRepeated ? state.narrowedTo(prefix).asOf(number) : state);
                     String retired = isRepeated ? null : proposal.retires();
                     Uni<?> stopped = retired == null ? Uni.createFrom().voidItem() : requireStopped.apply(retired);
                     return stopped
@@ -161,7 +153,8 @@ public final class ProposalOperations {
                                 }
                             })
                             .flatMap(completed -> call.memory()
-                                    .run(() -> writeResponses.changed(whole, completed, view)));
+                                    .run(() -> writeResponses.changed(whole, completed,
+                                            changed -> new WriteResults.Approved(confirmed, changed))));
                 }).onFailure(RevisionMismatch.class)
                 .transform(mismatch -> Problem.of(mismatch).because(ReasonCode.PROPOSAL_OUTDATED.of(number)));
     }
@@ -240,11 +233,9 @@ public final class ProposalOperations {
                             new Transaction(caller.name(), comment, null, List.of()).causedBy(cause), timeout)
                     .with(Write.Option.AFTER_READ)
                     .with(Write.Option.DRY_RUN, isDryRun);
-            return client.write(end).map(done -> {
-                ObjectNode view = Json.object();
-                view.set("proposal", PropertyViews.proposal(proposal, state, client.hidden()));
-                return Responses.ok(isDryRun ? view.put("dryRun", true) : view);
-            });
+            return client.write(end)
+                    .map(done -> Responses
+                            .ok(new RemovedProposal(PropertyViews.proposal(proposal, state, client.hidden()), isDryRun)));
         });
     }
 }

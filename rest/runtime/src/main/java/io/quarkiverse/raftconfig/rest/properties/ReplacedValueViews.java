@@ -6,9 +6,9 @@ import java.util.List;
 
 import org.jspecify.annotations.Nullable;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
-
 import io.quarkiverse.raftconfig.Property;
+import io.quarkiverse.raftconfig.api.properties.NotesView;
+import io.quarkiverse.raftconfig.api.properties.ValueView;
 import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.fleet.checks.model.ApplicationBuild;
 import io.quarkiverse.raftconfig.fleet.checks.model.CombinedCheckResults;
@@ -19,13 +19,12 @@ import io.quarkiverse.raftconfig.properties.secrets.SecretClassifier;
 import io.quarkiverse.raftconfig.properties.state.HypotheticalState;
 import io.quarkiverse.raftconfig.rest.access.Rights;
 import io.quarkiverse.raftconfig.rest.access.Rights.Right;
-import io.quarkiverse.raftconfig.rest.http.PropertyViews;
 import io.quarkiverse.raftconfig.runtime.usage.ReplacedValueFinder;
 import io.quarkiverse.raftconfig.runtime.usage.ReplacedValueFinder.Shown;
 import io.quarkiverse.raftconfig.runtime.usage.UsageReporter;
 
 /**
- * Adds to a response the deployed values that a new property replaces. It shows no value that the caller could not read from
+ * Shows the deployed values that a new property replaces. It shows no value that the caller could not read from
  * the schema of that application, or from the effective properties of this node.
  *
  * @param build of the application on this node
@@ -33,20 +32,16 @@ import io.quarkiverse.raftconfig.runtime.usage.UsageReporter;
  */
 record ReplacedValueViews(Node node, UsageReporter usageReporter, ApplicationBuild build, boolean areShown) {
 
-    /** One entry of {@code replaces}. */
-    private record Entry(String application, @Nullable String value, String source, boolean isOverride) {
-    }
-
     /** For the application on this node. */
     ReplacedValueFinder finder(HypotheticalState before, HypotheticalState after, Rights rights) {
         return new ReplacedValueFinder(usageReporter, before, after,
                 !areShown ? Shown.NONE : rights.have(Right.ADMIN) ? Shown.ALL : Shown.PACKAGED);
     }
 
-    /** Adds {@code replaces}, unless there are none. Overrides come first. */
-    void add(ObjectNode view, Property property, ReplacedValueFinder here, CombinedCheckResults checkResults, Rights rights) {
+    /** Overrides come first. */
+    List<NotesView.Replaced> of(Property property, ReplacedValueFinder here, CombinedCheckResults checkResults, Rights rights) {
         String name = property.name();
-        List<Entry> entries = new ArrayList<>();
+        List<NotesView.Replaced> entries = new ArrayList<>();
         ReplacedValue own = here.replacedBy(name, () -> isSecret(property, build, null));
         if (own != null) {
             entries.add(entry(build, own, property, rights.mayRead(name)));
@@ -58,18 +53,15 @@ record ReplacedValueViews(Node node, UsageReporter usageReporter, ApplicationBui
                         rights.coverAll(Right.READ, ParsedName.withProfile(other.application(), ""))));
             }
         });
-        entries.stream().distinct().sorted(Comparator.comparing(it -> !it.isOverride))
-                .forEach(it -> PropertyViews
-                        .putValue(view.withArray("replaces").addObject().put("application", it.application), it.value,
-                                it.value == null)
-                        .put("source", it.source).put("override", it.isOverride));
+        return entries.stream().distinct().sorted(Comparator.comparing(it -> !it.override())).toList();
     }
 
     /** This node may know a secret that the instance does not. */
-    private Entry entry(ApplicationBuild of, ReplacedValue replaced, Property property, boolean mayRead) {
+    private NotesView.Replaced entry(ApplicationBuild of, ReplacedValue replaced, Property property, boolean mayRead) {
         String value = replaced.value();
         boolean isHidden = value == null || !mayRead || isSecret(property, of, value);
-        return new Entry(of.application(), isHidden ? null : value, replaced.source(), replaced.isOverride());
+        return new NotesView.Replaced(of.application(), ValueView.of(value, isHidden), replaced.source(),
+                replaced.isOverride());
     }
 
     /** @param deployed the value that {@code property} replaces; null if it is not known */

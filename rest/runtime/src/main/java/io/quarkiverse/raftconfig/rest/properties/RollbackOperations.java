@@ -6,6 +6,9 @@ import jakarta.ws.rs.core.Response.ResponseBuilder;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
+import io.quarkiverse.raftconfig.api.properties.ChangeView;
+import io.quarkiverse.raftconfig.api.writes.WriteRequests;
+import io.quarkiverse.raftconfig.api.writes.WriteResults;
 import io.quarkiverse.raftconfig.properties.command.Outcome;
 import io.quarkiverse.raftconfig.properties.command.Transaction;
 import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
@@ -36,7 +39,7 @@ public final class RollbackOperations {
         ObjectNode body = call.json();
         RequestChecks checks = call.checks();
         WriteRequest request = WriteRequest.of(call, WriteRoute.ROLLBACK);
-        checks.knownFields(body, "", "comment", "prefix", "toRevision");
+        WriteRequests.Rollback wanted = checks.read(body, WriteRequests.Rollback.class);
         if (!Json.isNumber(body.path("toRevision"), 0)) {
             checks.addViolation("toRevision", "is required, and must be a revision number");
         }
@@ -48,7 +51,7 @@ public final class RollbackOperations {
         String comment = checks.comment(body);
         Caller.of(call).requireWriteBelow(prefix);
         call.throwIfInvalid();
-        long toRevision = body.path("toRevision").longValue();
+        long toRevision = wanted.toRevision();
         Transaction transaction = request.transaction(
                 request.commentOrDefault(request.commentOr(comment), RollbackWrite.defaultComment(toRevision)), List.of());
         Write write = request.write(new RollbackWrite(toRevision, prefix),
@@ -64,16 +67,14 @@ public final class RollbackOperations {
                 .plug(ResultDelivery.on(call.memory().workers()))
                 .flatMap(completed -> completed.proposal() == null
                         ? response(completed, toRevision, request)
-                        : writeResponses.proposed(request, completed, Json.object()));
+                        : writeResponses.proposed(request, completed, null));
     }
 
     private Uni<ResponseBuilder> response(CompletedWrite completed, long toRevision, WriteRequest request) {
         Outcome.RolledBack outcome = completed.rollback();
-        ObjectNode view = Json.object().put("revision", outcome.revision()).put("toRevision", toRevision);
-        if (completed.rolledBack() != null) {
-            writeResponses.addChanges(request, view, completed.rolledBack(), completed.checkResults());
-        }
-        writeResponses.withPlans(completed, view);
+        List<ChangeView> changes = completed.rolledBack() == null ? null
+                : writeResponses.changes(request, completed.rolledBack(), completed.checkResults());
+        var view = new WriteResults.RolledBack(outcome.revision(), toRevision, changes, writeResponses.plans(completed));
         return writeResponses.response(request, completed, outcome.changed() ? 201 : 200, outcome.revision(), view);
     }
 }

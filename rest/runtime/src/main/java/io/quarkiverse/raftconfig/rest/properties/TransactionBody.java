@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.function.BiConsumer;
 import java.util.function.BinaryOperator;
 
 import org.jspecify.annotations.Nullable;
@@ -13,6 +12,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
 import io.quarkiverse.raftconfig.Expectation;
+import io.quarkiverse.raftconfig.api.writes.WriteRequests;
 import io.quarkiverse.raftconfig.properties.command.Transaction.Change;
 import io.quarkiverse.raftconfig.properties.command.Transaction.Compare;
 import io.quarkiverse.raftconfig.rest.http.ApiCall;
@@ -40,10 +40,10 @@ record TransactionBody(List<Compare> compare, List<Change> success, List<Change>
         List<Compare> compare = new ArrayList<>();
         List<Change> success = new ArrayList<>();
         List<Change> failure = new ArrayList<>();
-        checks.knownFields(body, "", "comment", "compare", "failure", "success");
-        each(body, "compare", stored, checks, (field, element) -> addCompare(compare, field, element, checks));
-        each(body, "success", stored, checks, (field, element) -> addChange(success, field, element, checks));
-        each(body, "failure", stored, checks, (field, element) -> addChange(failure, field, element, checks));
+        checks.knownFields(body, "", WriteRequests.Transaction.class);
+        each(body, "compare", stored, checks, (field, name, element) -> addCompare(compare, field, name, element, checks));
+        each(body, "success", stored, checks, (field, name, element) -> addChange(success, field, name, element, checks));
+        each(body, "failure", stored, checks, (field, name, element) -> addChange(failure, field, name, element, checks));
         if (success.isEmpty() && failure.isEmpty() && compare.isEmpty()) {
             checks.addViolation("success", "must have a change");
         }
@@ -57,8 +57,13 @@ record TransactionBody(List<Compare> compare, List<Change> success, List<Change>
         return compare.stream().anyMatch(it -> it.name().equals(name) && !(it.expectation() instanceof Expectation.None));
     }
 
+    private interface ElementReader {
+        /** @param name as it is stored */
+        void read(String field, String name, JsonNode element);
+    }
+
     private static void each(ObjectNode body, String name, BinaryOperator<String> stored, RequestChecks checks,
-            BiConsumer<String, JsonNode> element) {
+            ElementReader reader) {
         JsonNode list = body.path(name);
         if (!list.isArray() && !list.isMissingNode()) {
             checks.addViolation(name, "must be a list");
@@ -67,23 +72,23 @@ record TransactionBody(List<Compare> compare, List<Change> success, List<Change>
         for (int i = 0; i < list.size(); i++) {
             String field = name + "[" + i + "]";
             JsonNode one = list.path(i);
-            if (one instanceof ObjectNode object && one.path("name").isTextual()) {
-                object.put("name", stored.apply(field + ".name", one.path("name").textValue()));
-                checks.name(field + ".name", one.path("name").textValue());
-                element.accept(field, one);
+            if (one.path("name").isTextual()) {
+                String property = stored.apply(field + ".name", one.path("name").textValue());
+                checks.name(field + ".name", property);
+                reader.read(field, property, one);
             } else {
                 checks.addViolation(field, "must be an object with a name");
             }
         }
     }
 
-    private static void addCompare(List<Compare> compares, String field, JsonNode compare, RequestChecks checks) {
+    private static void addCompare(List<Compare> compares, String field, String name, JsonNode compare, RequestChecks checks) {
         Expectation expectation = compare.size() == 2 ? expectation(compare) : null;
         if (expectation == null) {
             checks.addViolation(field, "must have a name, and one of: value (a string), revision or version (1 or more), "
                     + "absent (true or false)");
         } else {
-            compares.add(new Compare(compare.path("name").textValue(), expectation));
+            compares.add(new Compare(name, expectation));
         }
     }
 
@@ -98,12 +103,12 @@ record TransactionBody(List<Compare> compare, List<Change> success, List<Change>
         return Json.isNumber(compare.path("version"), 1) ? Expectation.version(compare.path("version").longValue()) : null;
     }
 
-    private static void addChange(List<Change> changes, String field, JsonNode change, RequestChecks checks) {
+    private static void addChange(List<Change> changes, String field, String name, JsonNode change, RequestChecks checks) {
         JsonNode value = change.get("value");
         if (change.size() != 2 || value == null || !(value.isTextual() || value.isNull())) {
             checks.addViolation(field, "must have a name, and a value: a string, or null to remove the property");
         } else {
-            changes.add(new Change(change.path("name").textValue(), value.textValue(), Expectation.none()));
+            changes.add(new Change(name, value.textValue(), Expectation.none()));
         }
     }
 

@@ -1,6 +1,7 @@
 package io.quarkiverse.raftconfig.rest.properties;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 
@@ -8,8 +9,8 @@ import jakarta.ws.rs.core.Response;
 
 import org.jspecify.annotations.Nullable;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
-
+import io.quarkiverse.raftconfig.api.writes.TrialResult;
+import io.quarkiverse.raftconfig.api.writes.TrialView;
 import io.quarkiverse.raftconfig.fleet.followers.FeedFrame;
 import io.quarkiverse.raftconfig.fleet.followers.TrialEvidence;
 import io.quarkiverse.raftconfig.fleet.followers.TrialTally;
@@ -36,7 +37,7 @@ public final class TrialReport {
     private final Context context;
     private final boolean sendsEvents;
     private volatile CoordinatedTrial.@Nullable Progress last;
-    private @Nullable ObjectNode sent;
+    private @Nullable TrialView sent;
     private long sentNanos;
 
     /** @param sendsEvents whether the client accepts them */
@@ -72,7 +73,7 @@ public final class TrialReport {
         }
     }
 
-    private void send(ObjectNode step) {
+    private void send(TrialView step) {
         long now = System.nanoTime();
         HttpServerResponse response = request.response();
         if (!response.ended() && !response.closed() && (!step.equals(sent) || now - sentNanos > SILENCE_NANOS_MAX)) {
@@ -88,42 +89,36 @@ public final class TrialReport {
     }
 
     /** How far the trial is, and what the instances say. */
-    private static ObjectNode view(CoordinatedTrial.Progress now) {
-        ObjectNode view = Json.object().put("step", now.step().name().toLowerCase(Locale.ROOT))
-                .put("open", now.tally().open()).put("fine", now.tally().fine()).put("objected", now.tally().objected())
-                .put("lost", now.tally().lost()).put("unable", now.tally().skipped())
-                .put("observing", now.tally().evidence().observing()).put("secondsLeft", now.leftMillis() / 1_000);
-        if (now.step() != FeedFrame.Step.CALL) {
-            view.set("comparison", comparison(now.tally()));
-        }
-        var instances = view.putArray("instances");
-        now.tally().results()
-                .forEach(it -> instances.addObject().put("node", it.instance()).put("application", it.application())
-                        .put("state", it.vote().name().toLowerCase(Locale.ROOT)).put("text", it.text()));
-        return view;
+    private static TrialView view(CoordinatedTrial.Progress now) {
+        TrialTally tally = now.tally();
+        List<TrialView.Instance> instances = tally.results().stream()
+                .map(it -> new TrialView.Instance(it.instance(), it.application(), it.vote().name().toLowerCase(Locale.ROOT),
+                        it.text()))
+                .toList();
+        return new TrialView(now.step().name().toLowerCase(Locale.ROOT), tally.open(), tally.fine(), tally.objected(),
+                tally.lost(),
+                tally.skipped(), tally.evidence().observing(), now.leftMillis() / 1_000,
+                now.step() == FeedFrame.Step.CALL ? null : comparison(tally), instances);
     }
 
-    private static ObjectNode comparison(TrialTally tally) {
+    private static TrialView.Comparison comparison(TrialTally tally) {
         TrialEvidence evidence = tally.evidence();
-        ObjectNode view = Json.object().put("routes", evidence.routes()).put("tooFewRequests", evidence.conclusive() == 0)
-                // An open instance may only be late.
-                .put("uncounted", Math.max(0, tally.fine() + tally.objected() - evidence.instances()));
-        view.set("before", period(evidence.before()));
-        return view.set("during", period(evidence.during()));
+        // An open instance may only be late.
+        long uncounted = Math.max(0, tally.fine() + tally.objected() - evidence.instances());
+        return new TrialView.Comparison(evidence.routes(), evidence.conclusive() == 0, uncounted, period(evidence.before()),
+                period(evidence.during()));
     }
 
-    private static ObjectNode period(TrialEvidence.Period period) {
-        return Json.object().put("requests", period.requests()).put("failed", period.failed()).put("refused", period.refused())
-                .put("slow", period.slow()).put("errors", period.errors()).put("errorSeconds", period.errorSeconds());
+    private static TrialView.Period period(TrialEvidence.Period period) {
+        return new TrialView.Period(period.requests(), period.failed(), period.refused(), period.slow(), period.errors(),
+                period.errorSeconds());
     }
 
-    /** Adds to the response of a write who has tried the values, and what has judged. */
-    void addTo(ObjectNode response) {
+    /** Who has tried the values, and what has judged. Null if no application declares them, so that nobody has tried them. */
+    @Nullable
+    TrialView result() {
         CoordinatedTrial.Progress progress = last;
-        // If no application declares the property, nobody has tried its value.
-        if (progress != null && progress.step() != FeedFrame.Step.CALL) {
-            response.set("trial", view(progress));
-        }
+        return progress == null || progress.step() == FeedFrame.Step.CALL ? null : view(progress);
     }
 
     /** The response of a request: as the last event, if there were others. Called on any thread. */
@@ -135,8 +130,9 @@ public final class TrialReport {
         return Uni.createFrom().emitter(emitter -> report.context.runOnContext(on -> {
             HttpServerResponse to = request.response();
             if (to.headWritten() && !to.closed()) {
-                to.write(Buffer.buffer("event: result\ndata: {\"status\":" + response.getStatus() + ",\"body\":")
-                        .appendBytes((byte[]) response.getEntity()).appendString("}\n\n"));
+                to.write(Buffer.buffer("event: result\ndata: ")
+                        .appendBytes(Json.bytes(new TrialResult(response.getStatus(), response.getEntity())))
+                        .appendString("\n\n"));
                 emitter.complete(Response.ok().build());
             } else {
                 emitter.complete(response);

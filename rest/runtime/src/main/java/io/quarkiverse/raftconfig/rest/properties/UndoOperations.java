@@ -6,6 +6,7 @@ import jakarta.ws.rs.core.Response.ResponseBuilder;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
+import io.quarkiverse.raftconfig.api.writes.WriteRequests;
 import io.quarkiverse.raftconfig.properties.command.Transaction;
 import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
 import io.quarkiverse.raftconfig.rest.http.ApiCall;
@@ -36,7 +37,7 @@ public final class UndoOperations {
         ObjectNode body = call.json();
         RequestChecks checks = call.checks();
         WriteRequest request = WriteRequest.of(call, WriteRoute.UNDO);
-        checks.knownFields(body, "", "comment", "prefix", "revision");
+        WriteRequests.Undo wanted = checks.read(body, WriteRequests.Undo.class);
         if (!Json.isNumber(body.path("revision"), 0)) {
             checks.addViolation("revision", "is required, and must be a revision number");
         }
@@ -47,14 +48,13 @@ public final class UndoOperations {
         String prefix = call.stored("prefix", checks.prefix(part == null ? "" : part));
         String inBody = checks.comment(body);
         call.throwIfInvalid();
-        long revision = body.path("revision").longValue();
+        long revision = wanted.revision();
         String comment = request.commentOr(inBody);
         Transaction transaction = request.transaction(
                 request.skipsTrial() ? comment : request.commentOrDefault(comment, UndoWrite.defaultComment(revision)),
                 List.of());
         UndoWrite undo = new UndoWrite(revision, prefix, part != null);
         Write write = request.write(undo, undo.expecting(transaction, request.matchedRevision()));
-        ObjectNode view = Json.object().put("undoneRevision", revision);
         return Uni.createFrom().deferred(() -> {
             ClientVisibleState whole = client.state();
             ClientVisibleState state = whole.narrowedToRevision(revision, name -> name.startsWith(prefix));
@@ -62,13 +62,11 @@ public final class UndoOperations {
             if (revision <= state.revision() && state.reaches(revision - 1)) {
                 call.memory().addForStored(MemoryEstimates.ofWritten(state.diff(revision - 1, revision, prefix)));
             }
-            if (undo.mayMissOthers(whole, client.scope() != null)) {
-                view.put("othersUnknown", true);
-            }
-            return client.write(write);
-        }).runSubscriptionOn(call.memory().workers())
-                .plug(ResultDelivery.on(call.memory().workers()))
-                .flatMap(completed -> completed.proposal() == null ? writeResponses.undone(request, completed, view)
-                        : writeResponses.proposed(request, completed, Json.object()));
+            boolean areOthersUnknown = undo.mayMissOthers(whole, client.scope() != null);
+            return client.write(write).plug(ResultDelivery.on(call.memory().workers()))
+                    .flatMap(completed -> completed.proposal() == null
+                            ? writeResponses.undone(request, completed, revision, areOthersUnknown)
+                            : writeResponses.proposed(request, completed, null));
+        }).runSubscriptionOn(call.memory().workers());
     }
 }

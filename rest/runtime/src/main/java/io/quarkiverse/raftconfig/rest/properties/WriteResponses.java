@@ -9,21 +9,33 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.Response.ResponseBuilder;
 
 import org.jspecify.annotations.Nullable;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-
 import io.quarkiverse.raftconfig.PlannedChange;
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.PropertyChange;
+import io.quarkiverse.raftconfig.api.properties.ChangeView;
+import io.quarkiverse.raftconfig.api.properties.EffectView;
+import io.quarkiverse.raftconfig.api.properties.NotesView;
+import io.quarkiverse.raftconfig.api.properties.PlanEventView;
+import io.quarkiverse.raftconfig.api.properties.PlanView;
+import io.quarkiverse.raftconfig.api.properties.PropertyView;
+import io.quarkiverse.raftconfig.api.properties.ProposalView;
+import io.quarkiverse.raftconfig.api.writes.OutcomeView;
+import io.quarkiverse.raftconfig.api.writes.OutcomeView.Adoption;
+import io.quarkiverse.raftconfig.api.writes.OutcomeView.Rejection;
+import io.quarkiverse.raftconfig.api.writes.ResultView;
+import io.quarkiverse.raftconfig.api.writes.TrialView;
+import io.quarkiverse.raftconfig.api.writes.WriteResults;
+import io.quarkiverse.raftconfig.api.writes.WriteView;
 import io.quarkiverse.raftconfig.cluster.node.MemberNode;
 import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.cluster.ports.RejectedValues;
@@ -40,15 +52,14 @@ import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
 import io.quarkiverse.raftconfig.properties.state.Proposal;
 import io.quarkiverse.raftconfig.raft.NodeId;
 import io.quarkiverse.raftconfig.raft.ReplicaId;
+import io.quarkiverse.raftconfig.rejection.CodedReason;
 import io.quarkiverse.raftconfig.rest.access.Caller;
 import io.quarkiverse.raftconfig.rest.access.Rights.Right;
 import io.quarkiverse.raftconfig.rest.http.ETags;
-import io.quarkiverse.raftconfig.rest.http.Json;
 import io.quarkiverse.raftconfig.rest.http.MediaTypes;
 import io.quarkiverse.raftconfig.rest.http.PropertyViews;
 import io.quarkiverse.raftconfig.rest.http.ReasonViews;
 import io.quarkiverse.raftconfig.rest.http.RequestWorkers;
-import io.quarkiverse.raftconfig.rest.http.Responses;
 import io.quarkiverse.raftconfig.runtime.source.OverrideResolver;
 import io.quarkiverse.raftconfig.runtime.usage.UsageReporter;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
@@ -86,12 +97,11 @@ public final class WriteResponses {
     }
 
     /** The result of a write of one property. */
-    ObjectNode result(WriteRequest request, CompletedWrite completed) {
-        Outcome.Applied outcome = completed.applied();
-        ObjectNode view = result(request, outcome.results().get(0), completed, effectsOf(completed));
-        EffectViews.addIfAny(view, "alsoRemoved", outcome.results().stream().skip(1)
-                .filter(it -> it.property() == null && it.existed()).map(Outcome.Result::name).toList());
-        return view;
+    ResultView result(WriteRequest request, CompletedWrite completed) {
+        List<Outcome.Result> results = completed.applied().results();
+        List<String> alsoRemoved = results.stream().skip(1).filter(it -> it.property() == null && it.existed())
+                .map(Outcome.Result::name).toList();
+        return result(request, results.getFirst(), completed, effectsOf(completed), alsoRemoved);
     }
 
     private EffectViews.OfWrite effectsOf(CompletedWrite completed) {
@@ -119,23 +129,26 @@ public final class WriteResponses {
         return values;
     }
 
-    private ObjectNode result(WriteRequest request, Outcome.Result result, CompletedWrite completed,
-            EffectViews.OfWrite write) {
+    private ResultView result(WriteRequest request, Outcome.Result result, CompletedWrite completed,
+            EffectViews.OfWrite write, List<String> alsoRemoved) {
         long revision = completed.applied().revision();
         Property property = result.property();
         ClientVisibleState state = node.state().visible();
         Supplier<OverrideResolver.@Nullable Winner> winner = () -> property == null ? null
                 : request.isDryRun() ? write.winner(property) : winnerNow(property, state);
-        ObjectNode view = withEffect(property == null ? PropertyViews.removal(result.name(), revision, result.existed())
-                : PropertyViews.current(property, names), result.name(), write, winner);
-        if (property != null) {
-            addNotes(request, view, property, !wasStored(result), write);
+        String name = result.name();
+        EffectView effect = write.effectOf(name, validator.needsTrial(name), winner);
+        PlannedChange plan = state.planOf(name);
+        PlanView planned = plan != null && plan.revision() == revision ? PropertyViews.planned(plan, client.hidden()) : null;
+        if (property == null) {
+            return new ResultView(name, null, false, revision, null, result.existed(), effect, NotesView.NONE, planned, false,
+                    alsoRemoved, null);
         }
-        PlannedChange planned = state.planOf(result.name());
-        if (planned != null && planned.revision() == revision) {
-            view.set("planned", PropertyViews.planned(planned, client.hidden()));
-        }
-        return PropertyViews.addRevealed(view, completed.revealed().contains(result.name()));
+        PropertyView stored = PropertyViews.current(property, names);
+        NotesView notes = notes(request, property, !wasStored(result), effect, write);
+        return new ResultView(name, stored.value(), stored.masked(), stored.revision(), stored.lastWrite(), null,
+                beside(notes, property, effect), notes, planned, !stored.masked() && completed.revealed().contains(name),
+                alsoRemoved, null);
     }
 
     /** Null if another write has followed: then the configuration of this node does not have this property. */
@@ -145,209 +158,228 @@ public final class WriteResponses {
                 : null;
     }
 
-    public void addChanges(WriteRequest request, ObjectNode view, Collection<PropertyChange> changes,
+    public List<ChangeView> changes(WriteRequest request, Collection<PropertyChange> changes,
             CombinedCheckResults checkResults) {
         EffectViews.OfWrite write = effectsOf(changes, checkResults);
-        ArrayNode list = view.putArray("changes");
-        for (PropertyChange change : changes) {
-            Property property = change.after();
-            ObjectNode item = withEffect(PropertyViews.change(change, client.hidden()), change.name(), write,
-                    () -> property == null ? null : write.winner(property));
-            if (property != null) {
-                addNotes(request, item, property, change.before() == null, write);
-            }
-            list.add(item);
-        }
+        return changes.stream().map(it -> change(request, it, write)).toList();
     }
 
-    /** The deployed values that {@code property} replaces, the shared ones that it hides, and a flag with a similar name. */
-    private void addNotes(WriteRequest request, ObjectNode view, Property property, boolean isNew, EffectViews.OfWrite write) {
+    private ChangeView change(WriteRequest request, PropertyChange change, EffectViews.OfWrite write) {
+        Property property = change.after();
+        ChangeView view = PropertyViews.change(change, client.hidden());
+        EffectView effect = write.effectOf(change.name(), validator.needsTrial(change.name()),
+                () -> property == null ? null : write.winner(property));
+        if (property == null) {
+            return view.with(effect, null);
+        }
+        NotesView notes = notes(request, property, change.before() == null, effect, write);
+        return view.with(beside(notes, property, effect), notes);
+    }
+
+    /**
+     * The deployed values that {@code property} replaces, the shared ones that it hides, and a flag with a similar name.
+     *
+     * @param effect null for a proposal
+     */
+    private NotesView notes(WriteRequest request, Property property, boolean isNew, @Nullable EffectView effect,
+            EffectViews.OfWrite write) {
         String name = property.name();
-        if (isNew) {
-            write.addReplaced(view, property, request.caller().rights());
-        }
-        if (FeatureFlags.isName(name)
-                && (FeatureFlags.isValue(property.value()) || view.path("effect").asText().equals("live"))) {
-            write.suggestFlag(view, name, isNew, request.caller().rights());
-        }
+        var rights = request.caller().rights();
         List<ApplicationBuild> running = new ArrayList<>(write.buildsWithProfileOf(name));
-        running.add(0, build);
-        overridden.add(view, name, write::after, running, request.caller().rights());
+        running.addFirst(build);
+        return new NotesView(isNew ? write.replacedBy(property, rights) : List.of(),
+                isFlag(property, effect) ? write.similarFlag(name, isNew, rights) : null,
+                overridden.hiddenBy(name, write::after, running, rights));
     }
 
-    private ObjectNode withEffect(ObjectNode view, String name, EffectViews.OfWrite write,
-            Supplier<OverrideResolver.@Nullable Winner> winner) {
-        write.add(view, name, winner);
-        PropertyViews.addApproval(view, name, names);
-        return validator.needsTrial(name) ? view.put("needsTrial", true) : view;
+    private static boolean isFlag(Property property, @Nullable EffectView effect) {
+        return FeatureFlags.isName(property.name())
+                && (FeatureFlags.isValue(property.value()) || (effect != null && EffectViews.isLive(effect.usage())));
     }
 
-    /** The response to a write of several properties. */
-    Uni<ResponseBuilder> changed(WriteRequest request, CompletedWrite completed, ObjectNode view) {
-        return response(request, completed, 200, completed.applied().revision(), withResults(request, completed, view));
+    /** For a flag, only the notes suggest a similar one. */
+    private static EffectView beside(NotesView notes, Property property, EffectView effect) {
+        EffectView shown = isFlag(property, effect) ? EffectViews.withoutSimilarFlags(effect) : effect;
+        return notes.didYouMean() == null ? shown : shown.with(shown.usage().suggesting(null), shown.usedBy());
+    }
+
+    /**
+     * The response to a write of several properties.
+     *
+     * @param completion adds what only this kind of write has
+     */
+    Uni<ResponseBuilder> changed(WriteRequest request, CompletedWrite completed,
+            Function<WriteResults.Changed, Record> completion) {
+        long revision = completed.applied().revision();
+        return response(request, completed, 200, revision,
+                completion.apply(new WriteResults.Changed(revision, results(request, completed), List.of())));
     }
 
     /** The response to an undo. Its changes also have their type and the value that they replace. */
-    Uni<ResponseBuilder> undone(WriteRequest request, CompletedWrite completed, ObjectNode view) {
+    Uni<ResponseBuilder> undone(WriteRequest request, CompletedWrite completed, long undoneRevision, boolean areOthersUnknown) {
+        long revision = completed.applied().revision();
         List<PropertyChange> changes = completed.rolledBack();
-        view.put("revision", completed.applied().revision());
-        if (changes != null) {
-            JsonNode results = withResults(request, completed, view).withArray("changes");
-            for (int i = 0; i < changes.size(); i++) {
-                ((ObjectNode) results.get(i)).setAll(PropertyViews.change(changes.get(i), client.hidden()));
-            }
+        List<ResultView> results = changes == null ? null
+                : new ArrayList<>(Objects.requireNonNullElse(results(request, completed), List.of()));
+        for (int i = 0; changes != null && results != null && i < changes.size(); i++) {
+            results.set(i, withDifference(results.get(i), PropertyViews.change(changes.get(i), client.hidden())));
         }
-        return response(request, completed, 201, completed.applied().revision(), withPlans(completed, view));
+        return response(request, completed, 201, revision,
+                new WriteResults.Undone(undoneRevision, areOthersUnknown,
+                        new WriteResults.Changed(revision, results, plans(completed))));
     }
 
-    /** Adds what a rollback or an undo does to plans. */
-    ObjectNode withPlans(CompletedWrite completed, ObjectNode view) {
-        completed.plans().forEach(event -> view.withArray("plans")
-                .add(PropertyViews.addApproval(PropertyViews.event(event, client.hidden()), event.plan().name(), names)));
-        return view;
+    private static ResultView withDifference(ResultView result, ChangeView change) {
+        return new ResultView(change.name(), change.value(), result.masked() || change.masked(), result.revision(),
+                result.lastWrite(),
+                result.removed(), result.effects(), result.notes(), result.planned(), result.revealed(), result.alsoRemoved(),
+                new ResultView.Difference(change.type(), change.old(), change.oldMasked()));
     }
 
-    private ObjectNode withResults(WriteRequest request, CompletedWrite completed, ObjectNode view) {
-        Outcome.Applied outcome = completed.applied();
-        view.put("revision", outcome.revision());
-        if (outcome.tellsAll()) {
-            ArrayNode list = view.putArray("changes");
-            EffectViews.OfWrite write = effectsOf(completed);
-            outcome.results().forEach(it -> list.add(result(request, it, completed, write)));
+    /** What a rollback or an undo does to plans. */
+    List<PlanEventView> plans(CompletedWrite completed) {
+        return completed.plans().stream()
+                .map(it -> PropertyViews.event(it, client.hidden(), names.needsApproval(it.plan().name()),
+                        EffectViews.needsAdmin(it.plan().name(), names)))
+                .toList();
+    }
+
+    /** Null for a repeated request whose results are no longer known. */
+    private @Nullable List<ResultView> results(WriteRequest request, CompletedWrite completed) {
+        if (!completed.applied().tellsAll()) {
+            return null;
         }
-        return view;
+        EffectViews.OfWrite write = effectsOf(completed);
+        return completed.applied().results().stream().map(it -> result(request, it, completed, write, List.of())).toList();
     }
 
-    /** The response to a write that waits for an approval. */
-    public Uni<ResponseBuilder> proposed(WriteRequest request, CompletedWrite completed, ObjectNode view) {
+    /**
+     * The response to a write that waits for an approval.
+     *
+     * @param subject as in {@link WriteResults.Proposed}
+     */
+    public Uni<ResponseBuilder> proposed(WriteRequest request, CompletedWrite completed, @Nullable Record subject) {
         Proposal proposal = Objects.requireNonNull(completed.proposal());
         ClientVisibleState state = node.state().visible();
-        ObjectNode proposed = PropertyViews.proposal(proposal, state, client.hidden());
+        ProposalView proposed = PropertyViews.proposal(proposal, state, client.hidden());
         Collection<PropertyChange> changes = state.differenceOf(proposal).changes();
         Map<String, @Nullable Property> values = valuesAfter(changes);
         EffectViews.OfWrite write = effectsOf(changes, completed.checkResults());
-        for (JsonNode change : proposed.path("changes")) {
-            Property property = values.get(change.path("name").asText());
-            if (property != null) {
-                addNotes(request, (ObjectNode) change, property, state.find(property.name()) == null, write);
-            }
-        }
-        view.set("proposal", proposed);
+        List<ChangeView> withNotes = proposed.changes().stream().map(change -> {
+            Property property = values.get(change.name());
+            return property == null ? change
+                    : change.with(null, notes(request, property, state.find(property.name()) == null, null, write));
+        }).toList();
         Proposal replaced = state.proposalReplacedAt(proposal.revision());
-        if (replaced != null) {
-            view.put("replacedProposal", replaced.revision());
-        }
-        return response(request, completed, 202, proposal.revision(), view).map(it -> it.header("ETag", null));
+        var result = new WriteResults.Proposed(subject, proposed.with(withNotes, List.of(), null),
+                replaced == null ? null : replaced.revision());
+        return response(request, completed, 202, proposal.revision(), result).map(it -> it.header("ETag", null));
     }
 
     /** As the other method, with what {@code completed} has cancelled, and who could not check it. */
     public Uni<ResponseBuilder> response(WriteRequest request, CompletedWrite completed, int status, long revision,
-            ObjectNode view) {
-        EffectViews.addIfAny(view, "unchecked", completed.checkResults().unchecked());
-        EffectViews.addIfAny(view, "partlyChecked", completed.checkResults().partlyChecked());
-        completed.startProblems().forEach(problem -> ReasonViews
-                .add(view.withArray("startProblems").addObject().put("name", problem.name()), "message", problem.reason()));
-        completed.notRehearsed().forEach(problem -> ReasonViews
-                .add(view.withArray("notRehearsed").addObject().put("name", problem.name()), "message", problem.reason()));
-        if (!completed.cancelled().isEmpty()) {
-            ArrayNode list = view.putArray("cancelled");
-            completed.cancelled().forEach(it -> list.add(PropertyViews.planned(it, client.hidden())));
-        }
-        return response(request, status, revision, view);
+            Record result) {
+        var checks = new OutcomeView.Checks(completed.checkResults().unchecked(), completed.checkResults().partlyChecked(),
+                completed.startProblems().stream().map(it -> warning(it.name(), it.reason())).toList(),
+                completed.notRehearsed().stream().map(it -> warning(it.name(), it.reason())).toList(),
+                completed.cancelled().stream().map(it -> PropertyViews.planned(it, client.hidden())).toList());
+        return response(request, status, revision, result, checks);
+    }
+
+    private static OutcomeView.Warning warning(String name, CodedReason reason) {
+        return new OutcomeView.Warning(name, reason.message(), ReasonViews.of(reason));
     }
 
     /**
      * The response, with {@code status} unless it is a dry run. If the write begins later, the status is 202, and there is no
-     * new ETag.
+     * new ETag. Its entity is a {@link WriteView}, because an import can also show that as text.
      */
-    public Uni<ResponseBuilder> response(WriteRequest request, int status, long revision, ObjectNode view) {
-        if (request.timing().trial() != null) {
-            request.timing().trial().addTo(view);
-        }
+    public Uni<ResponseBuilder> response(WriteRequest request, int status, long revision, Record result) {
+        return response(request, status, revision, result, OutcomeView.Checks.NONE);
+    }
+
+    private Uni<ResponseBuilder> response(WriteRequest request, int status, long revision, Record result,
+            OutcomeView.Checks checks) {
+        TrialView trial = request.timing().trial() == null ? null : request.timing().trial().result();
         if (request.isDryRun()) {
-            return Uni.createFrom().item(Responses.ok(view.put("dryRun", true)));
+            return Uni.createFrom().item(Response
+                    .ok(new WriteView(result, new OutcomeView(checks, trial, true, Adoption.UNKNOWN)), MediaTypes.JSON));
         }
         boolean isLater = request.timing().schedule().isLater();
-        return awaited(view, revision, request)
-                .map(it -> Response.status(isLater ? 202 : status).type(MediaTypes.JSON).entity(Json.bytes(it))
+        return awaited(revision, request)
+                .map(adoption -> Response.status(isLater ? 202 : status).type(MediaTypes.JSON)
+                        .entity(new WriteView(result, new OutcomeView(checks, trial, false, adoption)))
                         .header("ETag", isLater ? null : ETags.of(revision)));
     }
 
-    private Uni<ObjectNode> awaited(ObjectNode view, long revision, WriteRequest request) {
+    private Uni<Adoption> awaited(long revision, WriteRequest request) {
         return switch (request.timing().await()) {
-            case NONE -> Uni.createFrom().item(view);
-            case APPLIED -> withAll(view, revision, request, request.timeLeft());
-            case BRIEFLY -> withAll(view, revision, request,
-                    Collections.min(List.of(request.timeLeft(), node.limits().preferredAwait())))
-                    // An instance that takes longer than a moment is not late.
-                    .map(it -> it.remove(List.of("appliedOn", "notYetOn", "followers")));
+            case NONE -> Uni.createFrom().item(Adoption.UNKNOWN);
+            case APPLIED -> onAll(revision, request, request.timeLeft());
+            case BRIEFLY ->
+                onAll(revision, request, Collections.min(List.of(request.timeLeft(), node.limits().preferredAwait())))
+                        // An instance that takes longer than a moment is not late.
+                        .map(it -> new Adoption(null, null, null, it.rejectedBy()));
         };
     }
 
-    /** Adds the members, and the followers if there are any. Waits for both at the same time. */
-    private Uni<ObjectNode> withAll(ObjectNode view, long revision, WriteRequest request, Duration timeout) {
+    /** The members, and the followers if there are any. Waits for both at the same time. */
+    private Uni<Adoption> onAll(long revision, WriteRequest request, Duration timeout) {
         CompletionStage<FeedResponse.Awaited> followers = client.fleet().awaitOnFollowers(revision, timeout.toMillis());
-        return (node instanceof MemberNode member ? withMembers(view, revision, request, timeout, member)
-                : withThisFollower(view, revision, request, timeout))
-                .flatMap(it -> RequestWorkers.outcomeOf(node, () -> followers))
-                .map(it -> {
-                    if (it.followers() > 0) {
-                        view.putObject("followers").put("count", it.followers()).put("behind", it.behind())
-                                .put("lost", it.lost());
-                    }
-                    it.stale().forEach(stale -> addRejection(view, stale.node(),
-                            stale.application(), stale.failed(), stale.names(), request.caller()));
-                    return view;
-                });
+        return (node instanceof MemberNode member ? onMembers(revision, request, timeout, member)
+                : onThisFollower(revision, request, timeout))
+                .flatMap(near -> RequestWorkers.outcomeOf(node, () -> followers)
+                        .map(it -> withFollowers(near, it, request.caller())));
+    }
+
+    private static Adoption withFollowers(Adoption near, FeedResponse.Awaited awaited, Caller caller) {
+        Stream<Rejection> rejections = awaited.stale().stream()
+                .flatMap(it -> rejection(it.node(), it.application(), it.failed(), it.names(), caller));
+        return new Adoption(near.appliedOn(), near.notYetOn(),
+                awaited.followers() == 0 ? null
+                        : new OutcomeView.Followers(awaited.followers(), awaited.behind(), awaited.lost()),
+                Stream.concat(near.rejectedBy().stream(), rejections).toList());
     }
 
     /** If the members can't be asked, the response lists them as not yet done, because the write itself has succeeded. */
-    private Uni<ObjectNode> withMembers(ObjectNode view, long revision, WriteRequest request, Duration timeout,
-            MemberNode self) {
+    private Uni<Adoption> onMembers(long revision, WriteRequest request, Duration timeout, MemberNode self) {
         return RequestWorkers.outcomeOf(node, () -> self.awaitOnMembers(revision, timeout.toMillis()))
                 .onFailure(RequestFailedException.class).recoverWithItem(Collections::emptySortedMap)
                 .map(answers -> {
-                    ArrayNode appliedOn = view.putArray("appliedOn");
-                    ArrayNode notYetOn = view.putArray("notYetOn");
+                    List<String> appliedOn = new ArrayList<>();
+                    List<String> notYetOn = new ArrayList<>();
                     self.status().membership().replicas().stream().map(ReplicaId::node).distinct().forEach(member -> {
                         List<RejectedValues> rejected = answers.get(member);
                         (rejected != null && rejected.isEmpty() ? appliedOn : notYetOn).add(member.value());
                     });
-                    answers.forEach((member, rejected) -> addRejections(view, member, rejected, request.caller()));
-                    return view;
+                    return new Adoption(appliedOn, notYetOn, null, answers.entrySet().stream()
+                            .flatMap(it -> rejections(it.getKey(), it.getValue(), request.caller())).toList());
                 });
     }
 
     /** A follower knows no members. It lists only itself, and only if its application does not use the write. */
-    private Uni<ObjectNode> withThisFollower(ObjectNode view, long revision, WriteRequest request, Duration timeout) {
+    private Uni<Adoption> onThisFollower(long revision, WriteRequest request, Duration timeout) {
         NodeId self = node.status().identity().nodeId();
-        return client.awaitApplication(revision, timeout).map(rejected -> {
-            if (rejected.isEmpty() || !rejected.get().isEmpty()) {
-                view.putArray("notYetOn").add(self.value());
-                addRejections(view, self, rejected.orElse(List.of()), request.caller());
-            }
-            return view;
-        });
+        return client.awaitApplication(revision, timeout)
+                .map(rejected -> rejected.isPresent() && rejected.get().isEmpty() ? Adoption.UNKNOWN
+                        : new Adoption(null, List.of(self.value()), null,
+                                rejections(self, rejected.orElse(List.of()), request.caller()).toList()));
+    }
+
+    private static Stream<Rejection> rejections(NodeId node, List<RejectedValues> rejected, Caller caller) {
+        return rejected.stream()
+                .flatMap(it -> rejection(node.value(), null, new FailedReader(it.place(), it.reason()), it.names(), caller));
     }
 
     /**
      * If a request has changed nothing, the revision is that of another write, perhaps of names that the caller may not read.
+     *
+     * @param application of a follower; null for a member, and for this node
      */
-    private static void addRejections(ObjectNode view, NodeId node, List<RejectedValues> rejected, Caller caller) {
-        rejected.forEach(
-                it -> addRejection(view, node.value(), null, new FailedReader(it.place(), it.reason()), it.names(), caller));
-    }
-
-    /** @param application of a follower; null for a member, and for this node */
-    private static void addRejection(ObjectNode view, String node, @Nullable String application, FailedReader failed,
+    private static Stream<Rejection> rejection(String node, @Nullable String application, FailedReader failed,
             Collection<String> names, Caller caller) {
         List<String> readable = names.stream().filter(it -> caller.rights().cover(Right.READ, it)).toList();
-        if (!readable.isEmpty()) {
-            ObjectNode entry = view.withArray("rejectedBy").addObject().put("node", node);
-            if (application != null) {
-                entry.put("application", application);
-            }
-            readable.forEach(entry.put("place", failed.place()).put("reason", failed.reason()).putArray("names")::add);
-        }
+        return readable.isEmpty() ? Stream.empty()
+                : Stream.of(new Rejection(node, application, failed.place(), failed.reason(), readable));
     }
 }

@@ -12,12 +12,13 @@ import java.util.stream.Collectors;
 
 import org.jspecify.annotations.Nullable;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
-
 import io.quarkiverse.raftconfig.ConfigSnapshot;
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.PropertyChange;
 import io.quarkiverse.raftconfig.Revision;
+import io.quarkiverse.raftconfig.api.properties.ChangeView;
+import io.quarkiverse.raftconfig.api.properties.RevisionView;
+import io.quarkiverse.raftconfig.api.properties.WatchEvents;
 import io.quarkiverse.raftconfig.properties.command.Cause;
 import io.quarkiverse.raftconfig.properties.secrets.HiddenValues;
 import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
@@ -53,20 +54,25 @@ final class EventEncoder {
         List<PropertyChange> selected = !selection.isFiltered() ? revision.changes()
                 : revision.changes().stream().filter(it -> selection.has(it.name())).toList();
         if (selected.size() < revision.changes().size() || isLarge(selected)) {
-            String fields = new String(Json.bytes(PropertyViews.head(revision, cause)), StandardCharsets.UTF_8);
             Set<String> revealed = cause.revealed();
-            return new Parts<>(
-                    head(Long.toString(revision.revision()), "change")
-                            .appendString(fields.substring(0, fields.length() - 1) + ",\"changes\":["),
-                    selected.iterator(),
+            return new Parts<>(opening(revision.revision(), "change", view(revision, cause, List.of())), selected.iterator(),
                     it -> element("change" + masks(List.of(it)), revision.revision(), it.name(),
-                            () -> PropertyViews.addRevealed(PropertyViews.change(it, hidden.get()),
-                                    revealed.contains(it.name()))));
+                            () -> PropertyViews.change(it, hidden.get(), revealed.contains(it.name()))));
         }
         return List.of(cached("event" + masks(selected) + " " + revision.revision() + " " + selection.prefix(),
                 () -> event(Long.toString(revision.revision()), "change",
-                        PropertyViews.revision(revision, cause, hidden.get()))))
+                        view(revision, cause, PropertyViews.changes(revision, cause, hidden.get())))))
                 .iterator();
+    }
+
+    private static RevisionView view(Revision revision, Cause cause, List<ChangeView> changes) {
+        return new RevisionView(PropertyViews.head(revision, cause), changes, false, null, List.of());
+    }
+
+    /** The event up to the first element of the list with which its data ends. That list is empty in {@code data}. */
+    private static Buffer opening(long revision, String type, Record data) {
+        byte[] json = Json.bytes(data);
+        return head(Long.toString(revision), type).appendBytes(json, 0, json.length - "]}".length());
     }
 
     /** A part of the key in the cache, because a value that was sent to one watch may be hidden from a later one. */
@@ -87,7 +93,7 @@ final class EventEncoder {
     }
 
     /** An element of a list, with the comma before it. */
-    private Buffer element(String kind, long revision, String name, Supplier<ObjectNode> view) {
+    private Buffer element(String kind, long revision, String name, Supplier<Record> view) {
         return cached(kind + " " + revision + " " + name, () -> {
             byte[] json = Json.bytes(view.get());
             return Buffer.buffer(1 + json.length).appendByte((byte) ',').appendBytes(json);
@@ -114,15 +120,15 @@ final class EventEncoder {
     }
 
     static Buffer bookmark(long revision) {
-        return event(Long.toString(revision), "bookmark", Json.object().put("revision", revision));
+        return event(Long.toString(revision), "bookmark", new WatchEvents.Bookmark(revision));
     }
 
     /** The empty id clears the last id of a browser, so that it starts with a snapshot when it reconnects. */
     static Buffer reset(long oldestRevision) {
-        return event("", "reset", Json.object().put("oldestRevision", oldestRevision));
+        return event("", "reset", new WatchEvents.Reset(oldestRevision));
     }
 
-    private static Buffer event(String id, String type, ObjectNode data) {
+    private static Buffer event(String id, String type, Record data) {
         return head(id, type).appendBytes(Json.bytes(data)).appendString("\n\n");
     }
 
@@ -134,10 +140,9 @@ final class EventEncoder {
     /** @param clusterId empty if unknown */
     Iterator<Buffer> snapshot(ConfigSnapshot snapshot, ClientVisibleState state, PropertySelection selection,
             String clusterId) {
-        String revision = Long.toString(snapshot.revision());
         return new Parts<>(
-                head(revision, "snapshot").appendString("{\"revision\":" + revision + ",\"clusterId\":"
-                        + (clusterId.isEmpty() ? "null" : "\"" + clusterId + "\"") + ",\"properties\":["),
+                opening(snapshot.revision(), "snapshot",
+                        new WatchEvents.Snapshot(snapshot.revision(), clusterId.isEmpty() ? null : clusterId, List.of())),
                 snapshot.properties().values().stream().filter(it -> selection.has(it.name())).iterator(),
                 it -> element("property" + mask(it), it.revision(), it.name(),
                         () -> PropertyViews.stored(it, state, hidden.get())));

@@ -2,13 +2,14 @@ package io.quarkiverse.raftconfig.rest.webhooks;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
+import io.quarkiverse.raftconfig.api.webhooks.DeliveryView;
+import io.quarkiverse.raftconfig.api.webhooks.EventData;
 import io.quarkiverse.raftconfig.rest.http.Json;
 import io.quarkiverse.raftconfig.rest.webhooks.WebhookEvent.EventType;
 
@@ -30,19 +31,21 @@ final class ChatMessage {
     }
 
     static ObjectNode of(WebhookEvent event) {
-        ObjectNode data = event.data();
-        String place = Stream.of("application", "store").filter(data::has).map(it -> name(data.get(it)))
+        EventData data = event.data();
+        EventData.Origin origin = data.origin();
+        String place = Stream.of(origin.application(), origin.store()).filter(Objects::nonNull).map(ChatMessage::name)
                 .collect(Collectors.joining(" in "));
         List<String> paragraphs = new ArrayList<>();
-        paragraphs.add((place.isEmpty() ? "" : place + ": ") + sentence(event.type(), data) + revealed(data.path("revealed"))
-                + (data.has("comment") ? "\nComment: " + code(data.get("comment").asText(), COMMENT_LENGTH_MAX) : ""));
-        data.path("lines").forEach(line -> paragraphs.add("• " + line((ObjectNode) line) + revealed(line.path("revealed"))));
-        if (data.path("leftOut").asInt() > 0) {
-            paragraphs.add("• More events are in the history: " + data.get("leftOut") + ".");
+        paragraphs.add((place.isEmpty() ? "" : place + ": ") + sentence(event.type(), data)
+                + (data instanceof EventData.Revision revision ? revealed(revision.revealed()) + comment(revision) : ""));
+        if (data instanceof EventData.Combined combined) {
+            combined.lines().forEach(line -> paragraphs.add("• " + line(line) + revealed(line.revealed())));
+            if (combined.leftOut() > 0) {
+                paragraphs.add("• More events are in the history: " + combined.leftOut() + ".");
+            }
         }
-        if (data.has("url")) {
-            int last = paragraphs.size() - 1;
-            paragraphs.set(last, paragraphs.get(last) + "\n<" + data.get("url").asText() + "|Open the console>");
+        if (origin.url() != null) {
+            paragraphs.add(paragraphs.removeLast() + "\n<" + origin.url() + "|Open the console>");
         }
         // Slack shows the blocks, where "verbatim" keeps it from finding links by itself. Other chats show the text.
         ObjectNode message = Json.object().put("text", withoutEntities(String.join("\n", paragraphs))).put("unfurl_links",
@@ -60,93 +63,103 @@ final class ChatMessage {
         return text.replace("&lt;", FULLWIDTH_LESS_THAN).replace("&gt;", ">").replace("&amp;", "&");
     }
 
-    private static String sentence(EventType type, ObjectNode data) {
-        JsonNode proposal = data.path("proposal");
-        return switch (type) {
-            case PROPERTIES_CHANGED -> person(data) + " has changed " + names(data) + " in revision " + data.get("revision")
-                    + (proposal.path("outcome").asText().equals("approved")
-                            ? ", by approving proposal " + proposal.get("revision") + "."
-                            : ".");
-            case PROPOSAL_WAITING -> person(data) + " wants to change " + names(data) + ". Proposal " + proposal.get("revision")
-                    + " waits for approval.";
-            case PROPOSAL_ENDED -> person(data) + " has " + proposal.path("outcome").asText() + " proposal "
-                    + proposal.get("revision") + " for " + names(data) + ".";
-            case PLAN_DROPPED -> "The change of " + names(data) + " that " + person(data)
-                    + " had planned was dropped. The history has the reason.";
-            case START_FAILED -> "New instances fail to start. Don't restart those that still run." + causes(data);
-            case START_RECOVERED -> "New instances start again. You can restart the others.";
-            case TRIAL_FAILED -> person(data) + " has tried a change of " + names(data) + ", and the trial has failed."
-                    + (data.has("reason") ? "\nReason: " + code(data.get("reason").asText(), COMMENT_LENGTH_MAX) : "");
-            case EVENTS_MISSED -> data.has("rejected") ? rejection(data)
-                    : "The events of revisions " + data.get("fromRevision") + " to " + data.get("toRevision")
+    private static String comment(EventData.Revision data) {
+        return data.comment() == null ? "" : "\nComment: " + code(data.comment(), COMMENT_LENGTH_MAX);
+    }
+
+    private static String sentence(EventType type, EventData data) {
+        return switch (data) {
+            case EventData.Revision revision -> ofRevision(type, revision);
+            case EventData.StartFailed failed ->
+                "New instances fail to start. Don't restart those that still run." + causes(failed);
+            case EventData.StartRecovered _ -> "New instances start again. You can restart the others.";
+            case EventData.TrialFailed trial -> author(trial.by()) + " has tried a change of " + names(trial.names())
+                    + ", and the trial has failed."
+                    + (trial.reason() == null ? "" : "\nReason: " + code(trial.reason(), COMMENT_LENGTH_MAX));
+            case EventData.Missed missed -> missed.rejected() != null ? rejection(missed.rejected(), missed.toRevision())
+                    : "The events of revisions " + missed.fromRevision() + " to " + missed.toRevision()
                             + " were not sent, because the history no longer has all of them.";
-            case EVENTS_COMBINED -> data.path("count").asInt() + " events were waiting, so here they are in one message.";
-            case WEBHOOK_TESTED -> "This is a test. The webhook works.";
+            case EventData.Combined combined -> combined.count() + " events were waiting, so here they are in one message.";
+            case EventData.Tested _ -> "This is a test. The webhook works.";
         };
     }
 
-    private static String rejection(ObjectNode data) {
-        JsonNode result = data.at("/rejected/result");
-        long revision = data.get("toRevision").asLong();
-        return "The message about " + (revision > 0 ? "revision " + revision : "an event " + name(data.at("/rejected/type")))
-                + " was skipped, because this chat has rejected it repeatedly ("
-                + (result.has("status") ? "status " + result.get("status") : result.path("error").asText()) + ").";
+    private static String ofRevision(EventType type, EventData.Revision data) {
+        String person = author(data.by());
+        String names = names(data.names());
+        EventData.Proposal proposal = data.proposal();
+        if (type == EventType.PLAN_DROPPED) {
+            return "The change of " + names + " that " + person + " had planned was dropped. The history has the reason.";
+        } else if (proposal == null || type == EventType.PROPERTIES_CHANGED) {
+            return person + " has changed " + names + " in revision " + data.revision()
+                    + (proposal != null && proposal.outcome().equals("approved")
+                            ? ", by approving proposal " + proposal.revision() + "."
+                            : ".");
+        } else if (type == EventType.PROPOSAL_WAITING) {
+            return person + " wants to change " + names + ". Proposal " + proposal.revision() + " waits for approval.";
+        }
+        return person + " has " + proposal.outcome() + " proposal " + proposal.revision() + " for " + names + ".";
     }
 
-    /** @param data of a line of {@link CombinedEvents} */
-    private static String line(ObjectNode data) {
-        EventType type = EventType.valueOf(data.get("type").asText());
-        int count = data.get("count").asInt();
-        if (count == 1) {
-            return sentence(type, data);
-        } else if (type == EventType.EVENTS_MISSED) {
-            return "Some events of revisions " + data.get("fromRevision") + " to " + data.get("toRevision")
+    private static String rejection(EventData.Rejected rejected, long revision) {
+        DeliveryView result = rejected.result();
+        return "The message about " + (revision > 0 ? "revision " + revision : "an event " + name(rejected.type()))
+                + " was skipped, because this chat has rejected it repeatedly ("
+                + (result.status() == null ? result.error() : "status " + result.status()) + ").";
+    }
+
+    private static String line(EventData.Line line) {
+        EventType type = EventType.valueOf(line.type());
+        if (line.count() == 1) {
+            return sentence(type, line.first());
+        } else if (line.first() instanceof EventData.Missed missed) {
+            return "Some events of revisions " + missed.fromRevision() + " to " + line.toRevision()
                     + " are missing, because the history no longer has them.";
         }
-        String authors = data.get("authors").valueStream().limit(AUTHORS_MAX).map(ChatMessage::author)
-                .collect(Collectors.joining(", ")) + (data.get("authors").size() > AUTHORS_MAX ? " and others" : "");
-        return count + switch (type) {
+        String authors = line.authors().stream().limit(AUTHORS_MAX).map(ChatMessage::author).collect(Collectors.joining(", "))
+                + (line.authors().size() > AUTHORS_MAX ? " and others" : "");
+        long first = line.first() instanceof EventData.Revision revision ? revision.revision() : line.toRevision();
+        return line.count() + switch (type) {
             case PROPOSAL_WAITING -> " proposals were made by ";
             case PROPOSAL_ENDED -> " proposals were ended by ";
             case PLAN_DROPPED -> " planned changes were dropped. They were planned by ";
             default -> " changes were made by ";
-        } + authors + " in revisions " + data.get("revision") + " to " + data.get("toRevision") + ": " + names(data) + ".";
+        } + authors + " in revisions " + first + " to " + line.toRevision() + ": " + names(line.names()) + ".";
     }
 
-    private static String causes(ObjectNode data) {
-        if (data.has("missing")) {
-            return " A value is missing for " + data.get("missing").valueStream().limit(NAMES_MAX).map(ChatMessage::name)
-                    .collect(Collectors.joining(", ")) + (data.get("missing").size() > NAMES_MAX ? " and others." : ".");
+    private static String causes(EventData.StartFailed data) {
+        if (!data.missing().isEmpty()) {
+            return " A value is missing for " + first(data.missing())
+                    + (data.missing().size() > NAMES_MAX ? " and others." : ".");
         }
-        return !data.has("names") ? ""
+        EventData.Names changed = data.changed();
+        return changed == null ? ""
                 : " Changed since the last good start: "
-                        + (data.get("names").isEmpty() ? "no stored property that they use" : names(data)) + ".";
+                        + (changed.names().isEmpty() ? "no stored property that they use" : names(changed)) + ".";
     }
 
     /** Has only one name, because the message may already be close to its limit. */
-    private static String revealed(JsonNode names) {
+    private static String revealed(List<String> names) {
         return names.isEmpty() ? ""
-                : names.size() == 1 ? " The secret " + name(names.get(0)) + " is now readable."
-                        : " Several secrets are now readable, such as " + name(names.get(0)) + ".";
+                : names.size() == 1 ? " The secret " + name(names.getFirst()) + " is now readable."
+                        : " Several secrets are now readable, such as " + name(names.getFirst()) + ".";
     }
 
-    private static String person(ObjectNode data) {
-        return author(data.path("by"));
+    private static String author(String by) {
+        return by.isEmpty() ? "somebody" : name(by);
     }
 
-    private static String author(JsonNode by) {
-        return by.asText().isEmpty() ? "somebody" : name(by);
+    private static String names(EventData.Names names) {
+        int more = names.nameCount() - NAMES_MAX;
+        return first(names.names()) + (more > 0 ? " and " + more + " more" : "");
     }
 
-    private static String names(ObjectNode data) {
-        String first = StreamSupport.stream(data.get("names").spliterator(), false).limit(NAMES_MAX).map(ChatMessage::name)
-                .collect(Collectors.joining(", "));
-        int more = data.get("nameCount").asInt() - NAMES_MAX;
-        return more > 0 ? first + " and " + more + " more" : first;
+    private static String first(List<String> names) {
+        return names.stream().limit(NAMES_MAX).map(ChatMessage::name).collect(Collectors.joining(", "));
     }
 
-    private static String name(JsonNode text) {
-        return code(text.asText(), NAME_LENGTH_MAX);
+    private static String name(String text) {
+        return code(text, NAME_LENGTH_MAX);
     }
 
     /** Some chats find mentions and links in code too, so an invisible character breaks them. */

@@ -7,9 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-
+import io.quarkiverse.raftconfig.api.webhooks.EventData;
 import io.quarkiverse.raftconfig.properties.state.PropertyOwners;
 import io.quarkiverse.raftconfig.rest.webhooks.WebhookEvent.EventType;
 
@@ -40,11 +38,12 @@ final class CombinedEvents {
         }
 
         void add(WebhookEvent event) {
-            ObjectNode data = event.data();
-            data.path("names").forEach(it -> names.add(it.asText()));
-            data.path("revealed").forEach(it -> revealed.add(it.asText()));
-            authors.add(data.path("by").asText());
-            namesOfOneMax = Math.max(namesOfOneMax, data.path("nameCount").asInt());
+            if (event.data() instanceof EventData.Revision data) {
+                names.addAll(data.names().names());
+                revealed.addAll(data.revealed());
+                authors.add(data.by());
+                namesOfOneMax = Math.max(namesOfOneMax, data.names().nameCount());
+            }
             count++;
             lastRevision = event.revision();
         }
@@ -55,30 +54,26 @@ final class CombinedEvents {
         }
 
         /** The data of its first event, with the names and the authors of all. */
-        ObjectNode json() {
-            ObjectNode data = first.data().deepCopy().put("type", first.type().name()).put("count", count)
-                    .put("toRevision", lastRevision).put("nameCount", Math.max(namesOfOneMax, names.size()));
-            data.remove("comment");
-            names.forEach(data.putArray("names")::add);
-            revealed.forEach(data.putArray("revealed")::add);
-            authors.forEach(data.putArray("authors")::add);
-            return data;
+        EventData.Line view() {
+            return new EventData.Line(first.type().name(), first.data(), count, lastRevision,
+                    new EventData.Names(List.copyOf(names), Math.max(namesOfOneMax, names.size())), List.copyOf(revealed),
+                    List.copyOf(authors));
         }
     }
 
     void add(WebhookEvent event) {
-        String owner = PropertyOwners.of(event.data().at("/names/0").asText());
+        List<String> names = event.data() instanceof EventData.Revision data ? data.names().names() : List.of();
+        String owner = PropertyOwners.of(names.isEmpty() ? "" : names.getFirst());
         lines.computeIfAbsent(owner + " " + event.type(), key -> new Line(event)).add(event);
     }
 
     /** If there are too many lines, it keeps the urgent ones, and then those of the quietest applications. */
-    ObjectNode addTo(ObjectNode data) {
+    EventData.Combined data(EventData.Origin origin) {
         List<Line> shown = lines.values().stream()
                 .sorted(Comparator.comparing((Line it) -> !it.isUrgent()).thenComparingInt(it -> it.count)).limit(LINES_MAX)
                 .toList();
-        ArrayNode list = data.putArray("lines");
-        lines.values().stream().filter(shown::contains).forEach(it -> list.add(it.json()));
         int count = lines.values().stream().mapToInt(it -> it.count).sum();
-        return data.put("count", count).put("leftOut", count - shown.stream().mapToInt(it -> it.count).sum());
+        return new EventData.Combined(origin, lines.values().stream().filter(shown::contains).map(Line::view).toList(), count,
+                count - shown.stream().mapToInt(it -> it.count).sum());
     }
 }

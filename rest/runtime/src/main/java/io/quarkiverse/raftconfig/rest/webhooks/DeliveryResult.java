@@ -3,9 +3,7 @@ package io.quarkiverse.raftconfig.rest.webhooks;
 import java.time.Duration;
 import java.time.Instant;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
-
-import io.quarkiverse.raftconfig.rest.http.Json;
+import io.quarkiverse.raftconfig.api.webhooks.DeliveryView;
 
 /**
  * The result of one attempt to send an event. It has nothing of the response but its status.
@@ -58,9 +56,9 @@ public record DeliveryResult(String outcome, Instant at, Duration retryAfter) {
         return Character.isDigit(outcome.charAt(0));
     }
 
-    ObjectNode json() {
-        ObjectNode view = Json.object().put("ok", isSuccess()).put("at", at.toString());
-        return isStatus() ? view.put("status", Integer.parseInt(outcome)) : view.put("error", outcome);
+    DeliveryView view() {
+        return isStatus() ? new DeliveryView(isSuccess(), at.toString(), Integer.valueOf(outcome), "")
+                : new DeliveryView(false, at.toString(), null, outcome);
     }
 
     @Override

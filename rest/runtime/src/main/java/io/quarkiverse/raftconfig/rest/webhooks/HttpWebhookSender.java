@@ -35,8 +35,8 @@ import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.Property;
+import io.quarkiverse.raftconfig.api.HttpProxy;
 import io.quarkiverse.raftconfig.properties.secrets.SecretEncryption;
-import io.quarkiverse.raftconfig.rest.http.Json;
 
 /**
  * Posts events as <a href="https://www.standardwebhooks.com">Standard Webhooks</a> specifies. It calls only allowed hosts,
@@ -93,7 +93,7 @@ public final class HttpWebhookSender implements WebhookSender {
         } catch (IllegalArgumentException e) {
             return CompletableFuture.completedFuture(new DeliveryResult(DeliveryResult.PROXY_INVALID, now));
         }
-        byte[] body = Json.bytes(webhook.format().body(event));
+        byte[] body = webhook.format().body(event);
         HttpRequest.Builder request = HttpRequest.newBuilder(secret.url()).timeout(timeout)
                 .header("Content-Type", "application/json")
                 .header("User-Agent", "quarkus-raft-config")

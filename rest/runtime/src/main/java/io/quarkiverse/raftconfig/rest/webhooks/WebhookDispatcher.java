@@ -13,8 +13,10 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.api.webhooks.DeliveryView;
+import io.quarkiverse.raftconfig.api.webhooks.WebhookResults;
 import io.quarkiverse.raftconfig.cluster.node.MemberNode;
 import io.quarkiverse.raftconfig.cluster.ports.NodeListener;
 import io.quarkiverse.raftconfig.cluster.ports.PeerRequest;
@@ -26,7 +28,6 @@ import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
 import io.quarkiverse.raftconfig.properties.state.StoredWebhook;
 import io.quarkiverse.raftconfig.raft.Role;
-import io.quarkiverse.raftconfig.rest.http.Json;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
 
 /**
@@ -229,28 +230,24 @@ public final class WebhookDispatcher {
         }
     }
 
-    /**
-     * Answers {@link PeerRequest.WebhookResults}, with
-     * {@code {"webhooks": {id: last result or null}, "waiting": {id: number of events}, "test": result}}. It has only the
-     * webhooks to which this member sends.
-     */
-    CompletionStage<ObjectNode> results(PeerRequest.WebhookResults request) {
+    /** Answers {@link PeerRequest.WebhookResults}. */
+    CompletionStage<WebhookResults.OfLeader> results(PeerRequest.WebhookResults request) {
         return CompletableFuture.completedFuture(request).thenComposeAsync(same -> {
             check();
             WebhookDelivery tested = deliveries.get(request.testedId());
             // The rest of the time is for the way back.
-            return tested == null ? CompletableFuture.completedFuture(Json.object())
+            return tested == null ? CompletableFuture.completedFuture(Optional.<DeliveryView> empty())
                     : test(tested, Duration.ofMillis(Math.max(1, request.timeoutMillis() * 3 / 4)))
-                            .thenApply(result -> Json.object().<ObjectNode> set("test", result.json()));
-        }, this::onTimerThread).thenApplyAsync(view -> {
-            ObjectNode results = view.putObject("webhooks");
+                            .thenApply(result -> Optional.of(result.view()));
+        }, this::onTimerThread).thenApplyAsync(test -> {
+            Map<String, @Nullable DeliveryView> results = new HashMap<>();
             deliveries.forEach(
-                    (id, it) -> results.set(id, Optional.ofNullable(it.lastResult()).map(DeliveryResult::json).orElse(null)));
-            ObjectNode waiting = view.putObject("waiting");
+                    (id, it) -> results.put(id, Optional.ofNullable(it.lastResult()).map(DeliveryResult::view).orElse(null)));
+            Map<String, Long> waiting = new HashMap<>();
             ClientVisibleState state = state();
             deliveries.forEach(
                     (id, it) -> guarded(() -> waiting.put(id, it.countWaiting(eventsOf(it, state), state.revision(), now()))));
-            return view;
+            return new WebhookResults.OfLeader(test.orElse(null), results, waiting);
         }, this::onTimerThread);
     }
 

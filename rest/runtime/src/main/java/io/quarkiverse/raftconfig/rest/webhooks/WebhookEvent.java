@@ -3,9 +3,8 @@ package io.quarkiverse.raftconfig.rest.webhooks;
 import java.time.Instant;
 import java.util.Locale;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
-
-import io.quarkiverse.raftconfig.rest.http.Json;
+import io.quarkiverse.raftconfig.api.webhooks.EventData;
+import io.quarkiverse.raftconfig.api.webhooks.EventView;
 
 /**
  * What a webhook is sent. It has names, but never a value. docs/reference/webhooks.md lists the fields of each type.
@@ -13,7 +12,7 @@ import io.quarkiverse.raftconfig.rest.http.Json;
  * @param id the same each time that this event is sent to this webhook. It has no dot, because the signature uses dots
  * @param revision up to which the webhook has all events of the history once it has accepted this one; 0 for other events
  */
-public record WebhookEvent(String id, EventType type, Instant at, ObjectNode data, long revision) {
+public record WebhookEvent(String id, EventType type, Instant at, EventData data, long revision) {
 
     public enum EventType {
         PROPERTIES_CHANGED,
@@ -35,8 +34,7 @@ public record WebhookEvent(String id, EventType type, Instant at, ObjectNode dat
         }
     }
 
-    /** The payload that Standard Webhooks recommends. */
-    public ObjectNode json() {
-        return Json.object().put("type", type.toString()).put("timestamp", at.toString()).set("data", data);
+    public EventView view() {
+        return new EventView(type.toString(), at.toString(), data);
     }
 }

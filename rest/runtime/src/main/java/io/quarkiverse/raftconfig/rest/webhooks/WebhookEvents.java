@@ -11,11 +11,10 @@ import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
-
 import io.quarkiverse.raftconfig.PlannedChange;
 import io.quarkiverse.raftconfig.PropertyChange;
 import io.quarkiverse.raftconfig.Revision;
+import io.quarkiverse.raftconfig.api.webhooks.EventData;
 import io.quarkiverse.raftconfig.fleet.checks.model.ApplicationBuild;
 import io.quarkiverse.raftconfig.fleet.checks.model.FailedStarts;
 import io.quarkiverse.raftconfig.fleet.checks.model.InstanceStart;
@@ -26,7 +25,6 @@ import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
 import io.quarkiverse.raftconfig.properties.state.PlanEvent;
 import io.quarkiverse.raftconfig.properties.state.PropertyOwners;
 import io.quarkiverse.raftconfig.properties.state.Proposal;
-import io.quarkiverse.raftconfig.rest.http.Json;
 import io.quarkiverse.raftconfig.rest.http.PropertyViews;
 import io.quarkiverse.raftconfig.rest.webhooks.WebhookEvent.EventType;
 
@@ -90,14 +88,14 @@ final class WebhookEvents {
     }
 
     private WebhookEvent missed(long after, long upTo, Instant now) {
-        ObjectNode data = data("history").put("fromRevision", after + 1).put("toRevision", upTo);
+        var data = new EventData.Missed(origin("history"), after + 1, upTo, null);
         return new WebhookEvent(id("missed-" + upTo), EventType.EVENTS_MISSED, now, data, upTo);
     }
 
     /** The report that takes the place of {@code event}. It has nothing that a user has written, which may be the cause. */
     WebhookEvent rejected(WebhookEvent event, DeliveryResult result) {
-        ObjectNode data = data("history").put("fromRevision", event.revision()).put("toRevision", event.revision());
-        data.putObject("rejected").put("id", event.id()).put("type", event.type().toString()).set("result", result.json());
+        var data = new EventData.Missed(origin("history"), event.revision(), event.revision(),
+                new EventData.Rejected(event.id(), event.type().toString(), result.view()));
         return new WebhookEvent(event.id() + "-rejected", EventType.EVENTS_MISSED, result.at(), data, event.revision());
     }
 
@@ -106,7 +104,7 @@ final class WebhookEvents {
         CombinedEvents combined = new CombinedEvents();
         after(revision, now).forEach(combined::add);
         return new WebhookEvent(id("combined-" + revision + "-" + own.revision()), EventType.EVENTS_COMBINED, now,
-                combined.addTo(data("history")), own.revision());
+                combined.data(origin("history")), own.revision());
     }
 
     /** A revision has at most one event. An approval is a change that names its proposal. */
@@ -135,24 +133,14 @@ final class WebhookEvents {
 
     private WebhookEvent event(EventType type, Revision revision, Cause cause, List<String> names, String page,
             @Nullable Proposal proposal) {
-        ObjectNode data = data(page).put("revision", revision.revision()).put("by", revision.by());
-        if (revision.comment() != null) {
-            data.put("comment", revision.comment());
-        }
-        data.set("cause", PropertyViews.cause(cause));
-        addNames(data, names);
-        names.stream().filter(cause.revealed()::contains).limit(NAMES_MAX)
-                .forEach(it -> data.withArray("revealed").add(shown(it)));
-        if (!areKeptAfter(revision.revision() - 1)) {
-            // The history does not remember whether a revision has lost the part of another application.
-            data.put("mayBeIncomplete", true);
-        }
-        if (proposal != null) {
-            ObjectNode view = data.putObject("proposal").put("revision", proposal.revision()).put("by", proposal.by());
-            if (type != EventType.PROPOSAL_WAITING) {
-                view.put("outcome", PropertyViews.outcome(cause).orElse("removed"));
-            }
-        }
+        List<String> revealed = names.stream().filter(cause.revealed()::contains).limit(NAMES_MAX).map(this::shown).toList();
+        // The history does not remember whether a revision has lost the part of another application.
+        boolean mayBeIncomplete = !areKeptAfter(revision.revision() - 1);
+        String outcome = type == EventType.PROPOSAL_WAITING ? "" : PropertyViews.outcome(cause).orElse("removed");
+        var data = new EventData.Revision(origin(page), revision.revision(), revision.by(), revision.comment(),
+                PropertyViews.cause(cause),
+                names(names), revealed, mayBeIncomplete,
+                proposal == null ? null : new EventData.Proposal(proposal.revision(), proposal.by(), outcome));
         return new WebhookEvent(id(String.valueOf(revision.revision())), type, revision.at(), data, revision.revision());
     }
 
@@ -176,23 +164,23 @@ final class WebhookEvents {
     WebhookEvent of(FailedStarts failed) {
         InstanceStart latest = failed.latest();
         ApplicationBuild build = latest.build();
-        ObjectNode data = data("properties").put("application", build.application()).put("build", build.id())
-                .put("failedStarts", failed.failures().size());
         InstanceStart good = failed.lastGood();
-        if (good != null) {
-            Set<String> owners = PropertyOwners.readWith(Stream.of(build.application()));
-            addNames(data.put("lastGoodRevision", good.revision()), failed.suspects(whole.narrowedTo(owners)).stream()
-                    .map(FailedStarts.Suspect::name).filter(name -> owners.contains(PropertyOwners.of(name))).toList());
-        }
-        failed.missing().forEach(name -> data.withArray("missing").add(name));
+        var data = new EventData.StartFailed(origin("properties", build.application()), build.id(), failed.failures().size(),
+                good == null ? null : good.revision(), good == null ? null : suspects(failed), List.copyOf(failed.missing()));
         return new WebhookEvent(Objects.requireNonNull(idOf(failed)), EventType.START_FAILED,
                 Instant.ofEpochMilli(latest.beganAtMillis()), data, 0);
     }
 
+    private EventData.Names suspects(FailedStarts failed) {
+        Set<String> owners = PropertyOwners.readWith(Stream.of(failed.latest().build().application()));
+        return names(failed.suspects(whole.narrowedTo(owners)).stream().map(FailedStarts.Suspect::name)
+                .filter(name -> owners.contains(PropertyOwners.of(name))).toList());
+    }
+
     /** @param good the start that has ended the failures */
     WebhookEvent recovered(FailedStarts failed, InstanceStart good) {
-        ObjectNode data = data("properties").put("application", good.build().application()).put("build", good.build().id())
-                .put("failure", idOf(failed));
+        var data = new EventData.StartRecovered(origin("properties", good.build().application()), good.build().id(),
+                idOf(failed));
         return new WebhookEvent(idOf(failed) + "-recovered", EventType.START_RECOVERED,
                 Instant.ofEpochMilli(good.beganAtMillis()), data, 0);
     }
@@ -209,18 +197,16 @@ final class WebhookEvents {
         if (names.isEmpty() || failed.at().isBefore(webhook.stored().description().modifiedAt())) {
             return null;
         }
-        ObjectNode data = data(about.proposal() > 0 ? "proposals" : "properties").put("by", about.by()).put("result",
-                about.outcome().isEmpty() ? "unknown" : about.outcome());
-        addNames(data, names);
-        // Otherwise the reason may be about another application.
-        if (names.size() == about.names().size()) {
-            data.put("reason", about.result());
-        }
+        // The reason for a trial with other names may be about another application.
+        var data = new EventData.TrialFailed(origin(about.proposal() > 0 ? "proposals" : "properties"), about.by(),
+                about.outcome().isEmpty() ? "unknown" : about.outcome(), names(names),
+                names.size() == about.names().size() ? about.result() : null);
         return new WebhookEvent(idOf(failed), EventType.TRIAL_FAILED, failed.at(), data, 0);
     }
 
     WebhookEvent test(Instant now) {
-        return new WebhookEvent(id("test-" + UUID.randomUUID()), EventType.WEBHOOK_TESTED, now, data("history"), 0);
+        return new WebhookEvent(id("test-" + UUID.randomUUID()), EventType.WEBHOOK_TESTED, now,
+                new EventData.Tested(origin("history")), 0);
     }
 
     private boolean isOwn(String name) {
@@ -237,30 +223,26 @@ final class WebhookEvents {
         return webhook.cluster() + "_" + webhook.id() + "_" + event;
     }
 
-    /** @param page of the console */
-    private ObjectNode data(String page) {
-        ObjectNode data = Json.object();
-        String application = webhook.application();
-        if (settings.storeName() != null) {
-            data.put("store", settings.storeName());
-        }
-        if (application != null) {
-            data.put("application", application);
-        }
-        if (settings.consoleUrl() != null) {
-            data.put("url",
-                    settings.consoleUrl() + "#/" + (application == null ? "" : "applications/" + application + "/") + page);
-        }
-        return data;
+    private EventData.Origin origin(String page) {
+        return origin(page, webhook.application());
+    }
+
+    /**
+     * @param page of the console
+     * @param application that the event is about
+     */
+    private EventData.Origin origin(String page, @Nullable String application) {
+        String below = webhook.application() == null ? "" : "applications/" + webhook.application() + "/";
+        return new EventData.Origin(settings.storeName(), application,
+                settings.consoleUrl() == null ? null : settings.consoleUrl() + "#/" + below + page);
     }
 
     private String shown(String stored) {
         return isOwn(stored) ? stored.substring(prefix.length()) : stored;
     }
 
-    private void addNames(ObjectNode data, Collection<String> stored) {
+    private EventData.Names names(Collection<String> stored) {
         List<String> names = stored.stream().map(this::shown).distinct().toList();
-        names.stream().limit(NAMES_MAX).forEach(data.putArray("names")::add);
-        data.put("nameCount", names.size());
+        return new EventData.Names(names.stream().limit(NAMES_MAX).toList(), names.size());
     }
 }

@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quarkiverse.raftconfig.rest.http.Json;
 
 /** What the body of a request to a webhook looks like. Requests of both formats are signed. */
 enum WebhookFormat {
@@ -40,8 +40,8 @@ enum WebhookFormat {
         return this == SLACK;
     }
 
-    ObjectNode body(WebhookEvent event) {
-        return this == SLACK ? ChatMessage.of(event) : event.json();
+    byte[] body(WebhookEvent event) {
+        return this == SLACK ? Json.bytes(ChatMessage.of(event)) : Json.bytes(event.view());
     }
 
     /** As it is stored, and as the HTTP API has it. */

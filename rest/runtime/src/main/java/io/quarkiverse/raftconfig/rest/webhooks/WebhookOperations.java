@@ -12,13 +12,16 @@ import jakarta.ws.rs.core.Response.ResponseBuilder;
 
 import org.jspecify.annotations.Nullable;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
 import io.quarkiverse.raftconfig.NoLeader;
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.ReadOptions;
+import io.quarkiverse.raftconfig.api.RemovedView;
+import io.quarkiverse.raftconfig.api.webhooks.DeliveryView;
+import io.quarkiverse.raftconfig.api.webhooks.WebhookRequest;
+import io.quarkiverse.raftconfig.api.webhooks.WebhookResults;
+import io.quarkiverse.raftconfig.api.webhooks.WebhookView;
 import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.cluster.ports.PeerRequest;
 import io.quarkiverse.raftconfig.fleet.MemberFleet;
@@ -86,7 +89,7 @@ public final class WebhookOperations {
         }
         ObjectNode body = call.json();
         RequestChecks checks = call.checks();
-        checks.knownFields(body, "", "url", "format", "comment");
+        checks.knownFields(body, "", WebhookRequest.class);
         URI url = url(checks.text(body.get("url"), "url"), checks);
         String formatName = checks.text(body.get("format"), "format");
         WebhookFormat format = formatName == null ? WebhookFormat.usualFor(url) : WebhookFormat.named(formatName);
@@ -105,8 +108,7 @@ public final class WebhookOperations {
                 Objects.requireNonNull(format), secret, caller.name(), comment);
         return caller.audited("add the webhook " + wanted.id() + " at " + secret + " for " + owner(application),
                 RequestWorkers.outcomeOf(node, () -> writer.add(wanted, timeout.left())))
-                .map(added -> Responses.ok(view(added).put("state", "active").put("signingKey", secret.signingKey()))
-                        .status(201));
+                .map(added -> Responses.ok(view(added, null, "active", null, secret.signingKey())).status(201));
     }
 
     /** No violation repeats the URL. */
@@ -137,35 +139,23 @@ public final class WebhookOperations {
         ReadOptions options = call.readOptions();
         return client.read(options).flatMap(state -> {
             List<Webhook> webhooks = Webhook.in(state).stream().filter(isShown).toList();
-            Uni<ObjectNode> results = webhooks.isEmpty() ? Uni.createFrom().item(Json.object())
+            Uni<WebhookResults.OfLeader> results = webhooks.isEmpty() ? Uni.createFrom().item(WebhookResults.OfLeader.UNKNOWN)
                     : askLeader(new PeerRequest.WebhookResults(node.limits().statusMillis(), null)).onFailure()
-                            .recoverWithItem(Json::object);
-            return results.map(ofLeader -> {
-                ObjectNode view = Json.object().put("revision", state.revision());
-                ArrayNode list = view.putArray("webhooks");
-                webhooks.forEach(it -> list.add(withState(it, ofLeader)));
-                return Responses.ok(view);
-            });
+                            .recoverWithItem(WebhookResults.OfLeader.UNKNOWN);
+            return results.map(ofLeader -> Responses
+                    .ok(new WebhookResults.Listed(state.revision(),
+                            webhooks.stream().map(it -> withState(it, ofLeader)).toList())));
         });
     }
 
-    private ObjectNode withState(Webhook webhook, ObjectNode ofLeader) {
-        ObjectNode view = view(webhook);
-        // A JSON null before the first event; null if the leader has not answered for this webhook.
-        JsonNode result = ofLeader.path("webhooks").get(webhook.id());
-        JsonNode waiting = ofLeader.path("waiting").get(webhook.id());
-        if (waiting != null) {
-            view.set("waitingEvents", waiting);
+    private WebhookView withState(Webhook webhook, WebhookResults.OfLeader ofLeader) {
+        Long waiting = ofLeader.waiting().get(webhook.id());
+        if (isPaused(webhook) || !ofLeader.webhooks().containsKey(webhook.id())) {
+            return view(webhook, waiting, isPaused(webhook) ? "paused" : "unknown", null, null);
         }
-        if (isPaused(webhook) || result == null) {
-            return view.put("state", isPaused(webhook) ? "paused" : "unknown");
-        } else if (result.isNull()) {
-            return view.put("state", "active");
-        }
-        return view
-                .put("state",
-                        result.path("ok").asBoolean() ? "active" : result.path("status").asInt() == 410 ? "off" : "failing")
-                .set("lastResult", result);
+        DeliveryView result = ofLeader.webhooks().get(webhook.id());
+        String state = result == null || result.ok() ? "active" : Objects.equals(result.status(), 410) ? "off" : "failing";
+        return view(webhook, waiting, state, result, null);
     }
 
     public Uni<ResponseBuilder> test(ApiCall call, String id) {
@@ -180,10 +170,10 @@ public final class WebhookOperations {
             }
             return askLeader(new PeerRequest.WebhookResults(timeout.leftMillis(), id));
         }).map(ofLeader -> {
-            if (!ofLeader.has("test")) {
+            if (ofLeader.test() == null) {
                 throw new NoLeader("no test event was sent, because the leader has just changed");
             }
-            return Responses.ok(Json.object().put("id", id).set("result", ofLeader.get("test")));
+            return Responses.ok(new WebhookResults.Tested(id, ofLeader.test()));
         });
     }
 
@@ -197,7 +187,7 @@ public final class WebhookOperations {
                         RequestWorkers.outcomeOf(node, () -> writer.remove(webhook, caller.name(), timeout.left())).onItem()
                                 .ifNull()
                                 .failWith(WebhookOperations::notFound)))
-                .map(revision -> Responses.ok(Json.object().put("id", id).put("revision", revision)));
+                .map(revision -> Responses.ok(new RemovedView(id, revision)));
     }
 
     public Uni<ResponseBuilder> resume(ApiCall call) {
@@ -209,22 +199,19 @@ public final class WebhookOperations {
         return caller
                 .audited("resume the webhooks",
                         RequestWorkers.outcomeOf(node, () -> writer.resume(caller.name(), timeout.left())))
-                .map(resumed -> {
-                    ObjectNode view = Json.object();
-                    resumed.stream().map(Webhook::id).forEach(view.putArray("resumed")::add);
-                    return Responses.ok(view);
-                });
+                .map(resumed -> Responses.ok(new WebhookResults.Resumed(resumed.stream().map(Webhook::id).toList())));
     }
 
     /** Answers another member. */
-    public Uni<ObjectNode> results(PeerRequest.WebhookResults request) {
+    public Uni<WebhookResults.OfLeader> results(PeerRequest.WebhookResults request) {
         return RequestWorkers.outcomeOf(node, () -> Objects.requireNonNull(dispatcher).results(request));
     }
 
-    private Uni<ObjectNode> askLeader(PeerRequest.WebhookResults request) {
+    private Uni<WebhookResults.OfLeader> askLeader(PeerRequest.WebhookResults request) {
         NodeId leader = MembershipOperations.requireMember(node).status().leader();
         return leader == null ? Uni.createFrom().failure(new NoLeader("no leader is known, and only the leader sends events"))
-                : Uni.createFrom().deferred(() -> MemberQueries.of(node, leader.value(), request, () -> results(request)));
+                : Uni.createFrom().deferred(() -> MemberQueries.of(node, leader.value(), request, () -> results(request)))
+                        .map(json -> Json.read(json, WebhookResults.OfLeader.class));
     }
 
     /** The parameter, after a check that the caller owns that application. */
@@ -267,14 +254,13 @@ public final class WebhookOperations {
         return Objects.requireNonNullElse(application, "the whole store");
     }
 
-    private static ObjectNode view(Webhook webhook) {
+    private static WebhookView view(Webhook webhook, @Nullable Long waitingEvents, String state,
+            @Nullable DeliveryView lastResult,
+            @Nullable String signingKey) {
         Property added = webhook.stored().description();
-        ObjectNode view = Json.object().put("id", webhook.id());
-        if (webhook.application() != null) {
-            view.put("application", webhook.application());
-        }
-        view.put("origin", webhook.origin()).put("format", webhook.format().toString()).put("revision", added.revision())
-                .put("by", added.modifiedBy()).put("at", added.modifiedAt().toString());
-        return added.comment() == null ? view : view.put("comment", added.comment());
+        return new WebhookView(webhook.id(), webhook.application(), webhook.origin(), webhook.format().toString(),
+                added.revision(),
+                added.modifiedBy(), added.modifiedAt().toString(), added.comment(), waitingEvents, state, lastResult,
+                signingKey);
     }
 }

@@ -9,8 +9,6 @@ import java.util.TreeSet;
 
 import org.junit.jupiter.api.Test;
 
-import com.fasterxml.jackson.databind.JsonNode;
-
 import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
 import io.quarkiverse.raftconfig.cluster.ports.NodeIdentity;
 import io.quarkiverse.raftconfig.raft.Membership;
@@ -41,9 +39,7 @@ class EncryptedPeersTest {
                 new TreeMap<>(), true, true, false, null, null);
 
         // then the status shows this for each peer
-        List<JsonNode> peers = List.of(StatusReads.peers(status).get(0), StatusReads.peers(status).get(1),
-                StatusReads.peers(status).get(2));
-        assertThat(peers).extracting(peer -> peer.get("id").textValue() + " " + peer.get("encrypted"))
+        assertThat(StatusReads.peers(status)).extracting(peer -> peer.id() + " " + peer.encrypted())
                 .containsExactly("b true", "c false", "d null");
     }
 

@@ -3,14 +3,14 @@ package io.quarkiverse.raftconfig.rest.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
 import org.junit.jupiter.api.Test;
 
-import com.fasterxml.jackson.databind.JsonNode;
-
+import io.quarkiverse.raftconfig.api.cluster.MembersView;
 import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
 import io.quarkiverse.raftconfig.cluster.ports.NodeIdentity;
 import io.quarkiverse.raftconfig.cluster.ports.PeerStatus;
@@ -67,12 +67,12 @@ class LostMemberTest {
                     true, false, null, null);
 
             // then each replica has its own values
-            for (JsonNode member : MembershipViews.membership(members, 5, status).get("members")) {
-                String storage = member.get("storageId").textValue();
+            for (MembersView.Member member : MembershipViews.membership(members, 5, status).members()) {
+                String storage = member.storageId();
                 long expected = storage.equals(lost.storage().toString()) ? 90
                         : storage.equals(learner.storage().toString()) ? 10 : 100;
-                assertThat(member.get("matchIndex").longValue()).isEqualTo(expected);
-                assertThat(member.get("connected").booleanValue()).isEqualTo(expected != 90);
+                assertThat(Objects.requireNonNull(member.progress()).matchIndex()).isEqualTo(expected);
+                assertThat(member.connected()).isEqualTo(expected != 90);
             }
             assertThat(status.peers().get(B)).extracting(PeerStatus::matchIndex).isEqualTo(10L);
         }

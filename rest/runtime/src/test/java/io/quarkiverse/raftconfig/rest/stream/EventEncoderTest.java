@@ -2,6 +2,7 @@ package io.quarkiverse.raftconfig.rest.stream;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,11 +14,13 @@ import org.junit.jupiter.api.Test;
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.PropertyChange;
 import io.quarkiverse.raftconfig.Revision;
+import io.quarkiverse.raftconfig.api.properties.RevisionView;
 import io.quarkiverse.raftconfig.properties.command.Cause;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.properties.secrets.HiddenValues;
 import io.quarkiverse.raftconfig.properties.state.ConfigState;
 import io.quarkiverse.raftconfig.rest.access.PropertySelection;
+import io.quarkiverse.raftconfig.rest.http.Json;
 import io.quarkiverse.raftconfig.rest.http.PropertyViews;
 import io.vertx.core.buffer.Buffer;
 
@@ -43,7 +46,10 @@ class EventEncoderTest {
 
         assertThat(parts).allMatch(it -> it.length() < 100_000);
         assertThat(parts.stream().map(Buffer::toString).collect(Collectors.joining())).isEqualTo(
-                "id: 100\nevent: change\ndata: " + PropertyViews.revision(revision, Cause.CHANGE, hidden) + "\n\n");
+                "id: 100\nevent: change\ndata: " + new String(
+                        Json.bytes(new RevisionView(PropertyViews.head(revision, Cause.CHANGE),
+                                PropertyViews.changes(revision, Cause.CHANGE, hidden), false, null, List.of())),
+                        StandardCharsets.UTF_8) + "\n\n");
     }
 
     @Test

@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
 
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -14,14 +15,22 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
-import io.quarkiverse.raftconfig.rest.http.Json;
+import io.quarkiverse.raftconfig.api.properties.CauseView;
+import io.quarkiverse.raftconfig.api.webhooks.DeliveryView;
+import io.quarkiverse.raftconfig.api.webhooks.EventData;
+import io.quarkiverse.raftconfig.properties.command.Cause;
+import io.quarkiverse.raftconfig.rest.http.PropertyViews;
 import io.quarkiverse.raftconfig.rest.webhooks.WebhookEvent.EventType;
 
 class ChatMessageTest {
 
+    private static final EventData.Origin ORIGIN = new EventData.Origin("production", "orders",
+            "https://config.example.com/raft-config/#/history");
+    private static final CauseView CAUSE = PropertyViews.cause(Cause.CHANGE);
+
     @Test
     void aChangeSaysWhoHasChangedWhatAndWhy() {
-        ObjectNode data = data("ann", "Winter sale", List.of("shop.banner", "shop.discount-percent"));
+        EventData data = data("ann", "Winter sale", List.of("shop.banner", "shop.discount-percent"));
 
         ObjectNode message = message(EventType.PROPERTIES_CHANGED, data);
 
@@ -35,8 +44,7 @@ class ChatMessageTest {
 
     @Test
     void aChangeSaysThatASecretBecameReadable() {
-        ObjectNode data = data("ann", "Not a secret", List.of("stripe.key"));
-        data.putArray("revealed").add("stripe.key");
+        EventData data = data(12, "ann", "Not a secret", List.of("stripe.key"), List.of("stripe.key"), null);
 
         assertThat(message(EventType.PROPERTIES_CHANGED, data).get("text").asText())
                 .contains("in revision 12. The secret `stripe.key` is now readable.\n");
@@ -78,7 +86,7 @@ class ChatMessageTest {
         combined.add(event(EventType.PROPERTIES_CHANGED, 91, "ann", "%billing.rate"));
         combined.add(event(EventType.PROPOSAL_WAITING, 92, "ben", "%billing.fee"));
 
-        ObjectNode message = message(EventType.EVENTS_COMBINED, combined.addTo(Json.object().put("store", "production")));
+        ObjectNode message = message(EventType.EVENTS_COMBINED, combined.data(new EventData.Origin("production", null, null)));
 
         assertThat(message.get("text").asText()).isEqualTo("""
                 `production`: 92 events were waiting, so here they are in one message.
@@ -96,12 +104,11 @@ class ChatMessageTest {
         IntStream.range(0, 4_000).forEach(
                 i -> combined.add(event(EventType.PROPERTIES_CHANGED, i, longText + i, "%app" + i % 200 + "." + longText + i)));
         combined.add(event(EventType.PROPOSAL_WAITING, 4_000, "ben", "%billing.fee"));
-        WebhookEvent revealing = event(EventType.PROPERTIES_CHANGED, 4_001, "ben", "%app199.pin");
-        revealing.data().putArray("revealed").add("%app199.pin");
-        combined.add(revealing);
+        combined.add(new WebhookEvent("id", EventType.PROPERTIES_CHANGED, Instant.EPOCH,
+                data(4_001, "ben", "<script>", List.of("%app199.pin"), List.of("%app199.pin"), null), 4_001));
 
         // when
-        ObjectNode message = message(EventType.EVENTS_COMBINED, combined.addTo(Json.object()));
+        ObjectNode message = message(EventType.EVENTS_COMBINED, combined.data(new EventData.Origin(null, null, null)));
 
         // then
         assertThat(message.get("text").asText()).hasSizeLessThan(40_000).contains("Proposal 4000 waits",
@@ -111,8 +118,8 @@ class ChatMessageTest {
 
     @Test
     void aReportNamesTheRevisionThatWasSkippedAndTheStatus() {
-        ObjectNode data = Json.object().put("fromRevision", 12).put("toRevision", 12);
-        data.putObject("rejected").put("type", "properties.changed").putObject("result").put("status", 403);
+        EventData data = new EventData.Missed(new EventData.Origin(null, null, null), 12, 12,
+                new EventData.Rejected("id", "properties.changed", new DeliveryView(false, "", 403, "")));
 
         assertThat(message(EventType.EVENTS_MISSED, data).get("text").asText()).isEqualTo(
                 "The message about revision 12 was skipped, because this chat has rejected it repeatedly (status 403).");
@@ -122,29 +129,39 @@ class ChatMessageTest {
     @EnumSource
     void theLongestMessageFitsIntoABlockOfSlack(EventType type) {
         String longText = "&".repeat(1024);
-        ObjectNode data = data(longText, longText, Collections.nCopies(100, longText)).put("fromRevision", 1).put("toRevision",
-                2);
-        data.putObject("proposal").put("revision", 11).put("outcome", "rejected");
+        List<String> names = Collections.nCopies(100, longText);
+        EventData.Names all = new EventData.Names(names, names.size());
+        EventData data = switch (type) {
+            case PROPERTIES_CHANGED, PROPOSAL_WAITING, PROPOSAL_ENDED, PLAN_DROPPED ->
+                data(12, longText, longText, names, List.of(), new EventData.Proposal(11, longText, "rejected"));
+            case START_FAILED -> new EventData.StartFailed(ORIGIN, "build", 1, 1L, all, List.of());
+            case START_RECOVERED -> new EventData.StartRecovered(ORIGIN, "build", "id");
+            case TRIAL_FAILED -> new EventData.TrialFailed(ORIGIN, longText, "objected", all, longText);
+            case EVENTS_MISSED -> new EventData.Missed(ORIGIN, 1, 2, null);
+            case EVENTS_COMBINED -> new EventData.Combined(ORIGIN, List.of(), 2, 0);
+            case WEBHOOK_TESTED -> new EventData.Tested(ORIGIN);
+        };
 
         assertThat(message(type, data).at("/blocks/0/text/text").asText()).hasSizeLessThan(3000).doesNotContain("null")
                 .doesNotContainPattern("&(?!amp;)");
     }
 
-    private static ObjectNode data(String by, String comment, List<String> names) {
-        ObjectNode data = Json.object().put("store", "production").put("application", "orders")
-                .put("url", "https://config.example.com/raft-config/#/history").put("revision", 12).put("by", by)
-                .put("comment", comment).put("nameCount", names.size());
-        names.forEach(data.putArray("names")::add);
-        return data;
+    private static EventData data(String by, String comment, List<String> names) {
+        return data(12, by, comment, names, List.of(), null);
+    }
+
+    private static EventData data(long revision, String by, String comment, List<String> names, List<String> revealed,
+            EventData.@Nullable Proposal proposal) {
+        return new EventData.Revision(ORIGIN, revision, by, comment, CAUSE, new EventData.Names(names, names.size()), revealed,
+                false, proposal);
     }
 
     private static WebhookEvent event(EventType type, int revision, String by, String name) {
-        ObjectNode data = data(by, "<script>", List.of(name)).put("revision", revision);
-        data.putObject("proposal").put("revision", revision);
+        EventData data = data(revision, by, "<script>", List.of(name), List.of(), new EventData.Proposal(revision, by, ""));
         return new WebhookEvent("id", type, Instant.EPOCH, data, revision);
     }
 
-    private static ObjectNode message(EventType type, ObjectNode data) {
+    private static ObjectNode message(EventType type, EventData data) {
         return ChatMessage.of(new WebhookEvent("id", type, Instant.EPOCH, data, 12));
     }
 }

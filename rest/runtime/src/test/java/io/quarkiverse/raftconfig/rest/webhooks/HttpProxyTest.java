@@ -1,44 +1,16 @@
 package io.quarkiverse.raftconfig.rest.webhooks;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.net.URI;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Map;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvFileSource;
 
-/** The variables choose a proxy as they do for curl, and in the same way for the command and for the store. */
+import io.quarkiverse.raftconfig.api.HttpProxy;
+
+/** The store chooses a proxy as the command does, with one more variable. */
 class HttpProxyTest {
-
-    @ParameterizedTest
-    @CsvFileSource(files = "../../cli/src/test/resources/proxies.csv", delimiter = '|')
-    void theVariablesChooseTheProxy(URI target, String variables, String expected, @Nullable String login) {
-        Map<String, String> environment = Stream.of(variables.split(";")).map(it -> it.split("=", 2))
-                .collect(Collectors.toMap(it -> it[0], it -> it[1]));
-
-        if (expected.equals("invalid")) {
-            assertThatIllegalArgumentException().isThrownBy(() -> HttpProxy.select(target, environment))
-                    .withMessageContaining("https_proxy must have the form").withMessageNotContaining("canary");
-            return;
-        }
-        HttpProxy proxy = HttpProxy.of(target, environment);
-
-        assertThat(HttpProxy.select(target, environment).address() instanceof InetSocketAddress it
-                ? it.getHostString() + ":" + it.getPort()
-                : "none").isEqualTo(expected);
-        assertThat(proxy == null ? null : proxy.login()).isEqualTo(login);
-        assertThat(String.valueOf(proxy)).doesNotContain("canary");
-    }
 
     @Test
     void theStoreAlsoReadsTheVariableForHttpInUpperCase() {
@@ -46,13 +18,5 @@ class HttpProxyTest {
                 HttpProxy.of(URI.create("http://chat.example.com"),
                         HttpWebhookSender.withUpperCase(Map.of("HTTP_PROXY", "p:1"))))
                 .hasToString("the proxy p:1 of http_proxy");
-    }
-
-    @Test
-    void theCommandHasTheSameCode() throws IOException {
-        String sources = "src/main/java/io/quarkiverse/raftconfig/";
-
-        assertThat(Files.readString(Path.of("../../cli", sources, "cli/client/HttpProxy.java")).replace("cli.client;", ""))
-                .isEqualTo(Files.readString(Path.of(sources, "rest/webhooks/HttpProxy.java")).replace("rest.webhooks;", ""));
     }
 }

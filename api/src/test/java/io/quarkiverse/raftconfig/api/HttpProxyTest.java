@@ -1,4 +1,4 @@
-package io.quarkiverse.raftconfig.cli.client;
+package io.quarkiverse.raftconfig.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;

@@ -1,4 +1,4 @@
-package io.quarkiverse.raftconfig.rest.webhooks;
+package io.quarkiverse.raftconfig.api;
 
 import java.math.BigInteger;
 import java.net.InetAddress;
@@ -20,13 +20,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The proxy that the variables {@code https_proxy}, {@code http_proxy} and {@code no_proxy} choose, as they do for curl.
- * <p>
- * The command depends on no other module, so it has a copy of this file. {@code HttpProxyTest} keeps the two equal.
  *
  * @param variable that has named it
  * @param login the user, a colon and the password; null for none
  */
-record HttpProxy(String variable, String host, int port, @Nullable String login) {
+public record HttpProxy(String variable, String host, int port, @Nullable String login) {
 
     /** As in curl. */
     private static final int DEFAULT_PORT = 1080;
@@ -43,7 +41,7 @@ record HttpProxy(String variable, String host, int port, @Nullable String login)
      *
      * @throws IllegalArgumentException if the variable is invalid. The message omits its value, which may have a password
      */
-    static @Nullable HttpProxy of(URI target, Map<String, String> environment) {
+    public static @Nullable HttpProxy of(URI target, Map<String, String> environment) {
         String variable = variableFor(target, environment);
         if (variable == null || isLoopback(target) || isInNoProxy(target, environment)) {
             return null;
@@ -58,7 +56,7 @@ record HttpProxy(String variable, String host, int port, @Nullable String login)
     }
 
     /** As {@link #of}. If the variable is not set, the system properties decide, such as {@code https.proxyHost}. */
-    static Proxy select(URI target, Map<String, String> environment) {
+    public static Proxy select(URI target, Map<String, String> environment) {
         HttpProxy proxy = of(target, environment);
         if (proxy != null) {
             return new Proxy(Proxy.Type.HTTP, InetSocketAddress.createUnresolved(proxy.host, proxy.port));
@@ -68,7 +66,7 @@ record HttpProxy(String variable, String host, int port, @Nullable String login)
                 : ofJdk.select(target).stream().findFirst().orElse(Proxy.NO_PROXY);
     }
 
-    static boolean isLoopback(URI target) {
+    public static boolean isLoopback(URI target) {
         String host = hostOf(target);
         return host.equals("localhost") || host.equals("::1") || (host.startsWith("127.") && IPV4.matcher(host).matches());
     }
@@ -129,7 +127,7 @@ record HttpProxy(String variable, String host, int port, @Nullable String login)
 
     /** The header {@code Proxy-Authorization}; null without a login. */
     @Nullable
-    String authorization() {
+    public String authorization() {
         return login == null ? null : "Basic " + Base64.getEncoder().encodeToString(login.getBytes(StandardCharsets.UTF_8));
     }
 
