@@ -130,7 +130,7 @@ public final class FieldReader {
             in.countElements(1);
             values.add(element.apply(this));
         }
-        return values;
+        return List.copyOf(values);
     }
 
     private String string() {
