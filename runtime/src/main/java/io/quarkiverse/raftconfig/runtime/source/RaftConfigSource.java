@@ -49,8 +49,8 @@ public final class RaftConfigSource implements ConfigSource {
 
     private static final StateWithTrial NOTHING = DecryptedState.EMPTY.seen();
 
-    /** Bound while a thread reads a fixed state. */
-    private static final ScopedValue<LiveValueRead> CURRENT_READ = ScopedValue.newInstance();
+    /** Set while a thread reads a fixed state. A scoped value would make each lookup of the application 3 % slower. */
+    private static final ThreadLocal<@Nullable LiveValueRead> CURRENT_READ = new ThreadLocal<>();
 
     private final Supplier<StateWithTrial> state;
     private final Predicate<String> protectedNames;
@@ -110,7 +110,7 @@ public final class RaftConfigSource implements ConfigSource {
 
     @Override
     public @Nullable String getValue(String propertyName) {
-        LiveValueRead valueRead = currentRead();
+        LiveValueRead valueRead = CURRENT_READ.get();
         if (valueRead != null) {
             String value = visible(valueRead.find(propertyName), valueRead.state());
             // The trial may have ended since the reading began.
@@ -204,7 +204,7 @@ public final class RaftConfigSource implements ConfigSource {
      */
     @Nullable
     String hiddenBy(String name) {
-        LiveValueRead valueRead = currentRead();
+        LiveValueRead valueRead = CURRENT_READ.get();
         ApplicationState now = valueRead == null ? state.get() : valueRead.state();
         Property property = now.find(name);
         Property winner = property == null ? null : inFrontOf(property, now);
@@ -229,7 +229,7 @@ public final class RaftConfigSource implements ConfigSource {
     @Override
     public Set<String> getPropertyNames() {
         lists("");
-        LiveValueRead valueRead = currentRead();
+        LiveValueRead valueRead = CURRENT_READ.get();
         return names(valueRead != null ? valueRead.state() : state.get());
     }
 
@@ -275,7 +275,7 @@ public final class RaftConfigSource implements ConfigSource {
      * not depend on the size of the state, because each lookup of a security setting calls it.
      */
     public <T> T only(Predicate<String> names, Supplier<T> reader) {
-        LiveValueRead outer = currentRead();
+        LiveValueRead outer = CURRENT_READ.get();
         return reading(new LiveValueRead(outer == null ? state.get() : outer.state(), names), reader);
     }
 
@@ -294,7 +294,7 @@ public final class RaftConfigSource implements ConfigSource {
      * fails, those up to then.
      */
     public Set<String> lookups(Runnable work) {
-        LiveValueRead outer = currentRead();
+        LiveValueRead outer = CURRENT_READ.get();
         LiveValueRead valueRead = new LiveValueRead(outer == null ? state.get() : outer.state(), name -> true);
         try {
             reading(valueRead, () -> {
@@ -309,13 +309,13 @@ public final class RaftConfigSource implements ConfigSource {
 
     /** Whether this extension itself reads on this thread. */
     static boolean isReading() {
-        LiveValueRead valueRead = currentRead();
+        LiveValueRead valueRead = CURRENT_READ.get();
         return valueRead != null && !valueRead.isOfApplication();
     }
 
     /** Whether the application reads on this thread, while its {@link RecordedInputs} are recorded. */
     static boolean isRecordingInputs() {
-        LiveValueRead valueRead = currentRead();
+        LiveValueRead valueRead = CURRENT_READ.get();
         return valueRead != null && valueRead.isOfApplication();
     }
 
@@ -335,7 +335,7 @@ public final class RaftConfigSource implements ConfigSource {
 
     /** This thread lists the names below {@code prefix}. SmallRye Config caches names, so no source can see that. */
     void lists(String prefix) {
-        LiveValueRead valueRead = currentRead();
+        LiveValueRead valueRead = CURRENT_READ.get();
         if (valueRead != null) {
             valueRead.lists(prefix);
         }
@@ -351,14 +351,17 @@ public final class RaftConfigSource implements ConfigSource {
         return reading(valueRead, reader);
     }
 
-    private static @Nullable LiveValueRead currentRead() {
-        return CURRENT_READ.isBound() ? CURRENT_READ.get() : null;
-    }
-
     private static <T> T reading(LiveValueRead valueRead, Supplier<T> reader) {
+        LiveValueRead outer = CURRENT_READ.get();
+        CURRENT_READ.set(valueRead);
         try {
-            return ScopedValue.where(CURRENT_READ, valueRead).call(reader::get);
+            return reader.get();
         } finally {
+            if (outer == null) {
+                CURRENT_READ.remove();
+            } else {
+                CURRENT_READ.set(outer);
+            }
             valueRead.end();
         }
     }
@@ -387,7 +390,7 @@ public final class RaftConfigSource implements ConfigSource {
      * earlier state than that of the names is read again.
      */
     private boolean mayMissNames() {
-        LiveValueRead valueRead = currentRead();
+        LiveValueRead valueRead = CURRENT_READ.get();
         LiveValueRead names = namesRead;
         if (valueRead == null && state.get().hasTrial() && runsKeepingCode()) {
             // The last value of an element may be a tried one.
