@@ -88,11 +88,12 @@ record ImportedFiles(Consumer<byte[]> reader, List<String> templates) implements
             »- {apiVersion: v1, kind: Secret, metadata: {name: TEXT}}
             """);
 
-    static final Parser FLAGD = new ImportedFiles(file -> TextDecoder.readFile(file, UTF_8, text -> {
+    static final Parser FLAGD = new ImportedFiles(file -> {
+        String text = TextDecoder.decodeFile(file, UTF_8);
         NonConfigFileDetector.rejectText(text, FileFormat.JSON);
         return FlagdFile.read(text, text.startsWith("{") ? FileFormat.JSON : FileFormat.YAML, limits(text))
                 .values(FlagdFile.of(List.of(), name -> false, ImportedFiles::anyMemory), limits(text)).byName();
-    }), List.of("""
+    }, List.of("""
             {"$evaluators": {"staff": {"in": [{"var": "id"}, [«NUMBER, »"TEXT"]]}}, "metadata": {"team": "a"}, "flags": {
               «"fNUMBER": {"state": "ENABLED", "variants": {"on": true}, "targeting": {"if": [{"$ref": "staff"}, "on"]}},
               »"TEXT": {"state": "DISABLED", "variants": {"a": {"b": 1.5}}, "defaultVariant": "a"}}}
@@ -109,7 +110,8 @@ record ImportedFiles(Consumer<byte[]> reader, List<String> templates) implements
             List.of("{\"TEXT\": \"TEXT\", \"changes\": [«{\"name\": \"nNUMBER\", \"revision\": 12}, »[-1.5e3, null, true]]}"));
 
     private static Parser of(FileFormat format, String... templates) {
-        return new ImportedFiles(file -> TextDecoder.readFile(file, UTF_8, text -> {
+        return new ImportedFiles(file -> {
+            String text = TextDecoder.decodeFile(file, UTF_8);
             // A request that names its format skips this check.
             unlessRejected(() -> format.rejectOthers(text));
             FlagdFile.reject(text, format, limits(text));
@@ -117,7 +119,7 @@ record ImportedFiles(Consumer<byte[]> reader, List<String> templates) implements
             var values = format.read(text, limits(text)).byName();
             NonConfigFileDetector.rejectValues(values, text, format, true);
             return values;
-        }), List.of(templates));
+        }, List.of(templates));
     }
 
     /**
