@@ -1,5 +1,6 @@
 package io.quarkiverse.raftconfig.cli;
 
+import io.quarkiverse.raftconfig.api.DurationForm;
 import java.io.InputStream;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -163,12 +164,11 @@ final class CommandContext {
     }
 
     private Duration timeout() {
-        long millis = !timeout.matches("\\d{1,5}m?s") ? 0
-                : Long.parseLong(timeout.replaceAll("\\D", "")) * (timeout.endsWith("ms") ? 1 : 1000);
-        if (millis == 0 || millis > 60_000) {
+        Duration duration = DurationForm.TIMEOUT.parse(timeout);
+        if (duration == null || duration.isZero() || duration.toMillis() > 60_000) {
             throw CommandFailure.usage("--timeout must be greater than 0 and at most 60s, such as 500ms or 30s.");
         }
-        return Duration.ofMillis(millis);
+        return duration;
     }
 
     /** A request with names, to which {@code --app} applies. */

@@ -1,5 +1,6 @@
 package io.quarkiverse.raftconfig.cli;
 
+import io.quarkiverse.raftconfig.api.DurationForm;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
@@ -136,10 +137,11 @@ final class HistoryCommand implements Runnable {
     }
 
     private static Instant timeOf(String text) {
+        Duration ago = DurationForm.RELATIVE_TIME.parse(text);
+        if (ago != null) {
+            return Instant.now().minus(ago);
+        }
         try {
-            if (text.matches("\\d{1,5}[smhd]")) {
-                return Instant.now().minus(Duration.parse((text.endsWith("d") ? "P" : "PT") + text));
-            }
             return OffsetDateTime.parse(text.contains("T") ? text : text + "T00:00:00Z").toInstant();
         } catch (DateTimeParseException e) {
             throw CommandFailure.usage(

@@ -1,5 +1,6 @@
 package io.quarkiverse.raftconfig.rest.applications;
 
+import io.quarkiverse.raftconfig.api.DurationForm;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -53,7 +54,6 @@ public record RestartOperations(Fleet fleet, ApplicationBuild own, NameRules nam
     private static final Duration PAUSE = Duration.ofMillis(400);
 
     private static final Duration DEADLINE = Duration.ofMinutes(5);
-    private static final Pattern DURATION = Pattern.compile("([1-9][0-9]{0,3})([smh])");
 
     /** @param progress null for the first step */
     private record Request(Caller caller, String application, @Nullable Long revision, @Nullable RestartProgress progress,
@@ -102,13 +102,12 @@ public record RestartOperations(Fleet fleet, ApplicationBuild own, NameRules nam
 
     private static Duration deadline(ObjectNode body, RequestChecks checks) {
         String text = checks.text(body.get("deadline"), "deadline");
-        if (text == null) {
-            return DEADLINE;
-        } else if (!DURATION.matcher(text).matches()) {
+        Duration deadline = text == null ? DEADLINE : DurationForm.RESTART.parse(text);
+        if (deadline == null) {
             checks.addViolation("deadline", "must be a duration such as 90s, 5m or 1h");
             return DEADLINE;
         }
-        return Duration.parse("PT" + text);
+        return deadline;
     }
 
     private boolean isEmbedded() {

@@ -1,5 +1,6 @@
 package io.quarkiverse.raftconfig.rest.http;
 
+import io.quarkiverse.raftconfig.api.DurationForm;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.regex.Matcher;
@@ -16,27 +17,18 @@ import io.quarkiverse.raftconfig.cluster.TimeLimits;
  */
 public record RequestTimeout(Duration whole, long begunNanos) {
 
-    private static final Pattern FORM = Pattern.compile("([0-9]{1,9})(ms|s)");
     private static final Duration MAX = Duration.ofSeconds(60);
     private static final Duration MIN = Duration.ofMillis(1);
 
     /** @param text null for the default */
     public static RequestTimeout of(@Nullable String text, RequestChecks checks, TimeLimits limits) {
-        Duration whole = text == null ? null : duration(text);
+        Duration whole = text == null ? null : DurationForm.TIMEOUT.parse(text);
         if (text != null && whole == null) {
             checks.addViolation("timeout", "must be a duration such as 300ms or 2s");
         } else if (whole != null && (whole.isZero() || whole.compareTo(MAX) > 0)) {
             checks.addViolation("timeout", "must be greater than 0 and at most 60s");
         }
         return new RequestTimeout(whole == null ? limits.request() : whole, System.nanoTime());
-    }
-
-    /** A duration such as {@code 300ms} or {@code 2s}; null if the text has another form. */
-    public static @Nullable Duration duration(String text) {
-        Matcher form = FORM.matcher(text);
-        return !form.matches() ? null
-                : Duration.of(Long.parseLong(form.group(1)),
-                        form.group(2).equals("s") ? ChronoUnit.SECONDS : ChronoUnit.MILLIS);
     }
 
     public boolean isOver() {

@@ -1,5 +1,6 @@
 package io.quarkiverse.raftconfig.rest.properties;
 
+import io.quarkiverse.raftconfig.api.DurationForm;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.regex.Matcher;
@@ -16,8 +17,6 @@ import io.quarkiverse.raftconfig.writes.model.WriteSchedule;
  * {@code until} counts from the begin.
  */
 final class ScheduleParameters {
-
-    private static final Pattern DURATION = Pattern.compile("([0-9]{1,6})([smhd])");
 
     private ScheduleParameters() {
     }
@@ -37,15 +36,9 @@ final class ScheduleParameters {
         if (text == null) {
             return null;
         }
-        Matcher duration = DURATION.matcher(text);
-        if (duration.matches()) {
-            long number = Long.parseLong(duration.group(1));
-            return PlannedTime.after(switch (duration.group(2)) {
-                case "s" -> Duration.ofSeconds(number);
-                case "m" -> Duration.ofMinutes(number);
-                case "h" -> Duration.ofHours(number);
-                default -> Duration.ofDays(number);
-            });
+        Duration duration = DurationForm.RELATIVE_TIME.parse(text);
+        if (duration != null) {
+            return PlannedTime.after(duration);
         }
         Instant time = checks.time(field, text, ", or a duration such as 90s, 10m, 8h or 2d");
         return time == null ? null : PlannedTime.at(time);

@@ -1,5 +1,6 @@
 package io.quarkiverse.raftconfig.rest.properties;
 
+import io.quarkiverse.raftconfig.api.DurationForm;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,7 +27,7 @@ record TrialParameters(@Nullable String leaveOut, boolean acceptsUnjudged, List<
 
     /** The duration in the parameter {@code trial}, such as {@code 20s} or {@code 15m}; null if a trial can't take it. */
     static @Nullable Duration duration(String text) {
-        Duration duration = text.matches("[0-9]{1,9}[mh]") ? Duration.parse("PT" + text) : RequestTimeout.duration(text);
+        Duration duration = DurationForm.TRIAL.parse(text);
         return duration == null || duration.compareTo(WriteOptions.TRIAL_MIN) < 0
                 || duration.compareTo(WriteOptions.TRIAL_MAX) > 0 ? null : duration;
     }
