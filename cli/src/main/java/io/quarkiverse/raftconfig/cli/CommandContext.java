@@ -1,6 +1,5 @@
 package io.quarkiverse.raftconfig.cli;
 
-import io.quarkiverse.raftconfig.api.DurationForm;
 import java.io.InputStream;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -17,6 +16,7 @@ import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.api.DurationForm;
 import io.quarkiverse.raftconfig.api.Page;
 import io.quarkiverse.raftconfig.api.cluster.StatusView;
 import io.quarkiverse.raftconfig.cli.client.CommandFailure;

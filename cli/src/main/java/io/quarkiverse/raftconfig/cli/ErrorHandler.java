@@ -31,7 +31,7 @@ record ErrorHandler(
         List<CommandLine> commands = parsed.asCommandLineList();
         try {
             CommandFailure.throwIfUndecoded("An argument", String.join(" ", parsed.originalArgs()));
-            context.select(commands.get(commands.size() - 1).getCommandSpec());
+            context.select(commands.getLast().getCommandSpec());
         } catch (CommandFailure failure) {
             return report(failure);
         }

@@ -1,6 +1,5 @@
 package io.quarkiverse.raftconfig.cli;
 
-import io.quarkiverse.raftconfig.api.DurationForm;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
@@ -13,6 +12,7 @@ import java.util.function.Predicate;
 
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.api.DurationForm;
 import io.quarkiverse.raftconfig.api.Page;
 import io.quarkiverse.raftconfig.api.properties.ChangeView;
 import io.quarkiverse.raftconfig.api.properties.PropertyHistory;

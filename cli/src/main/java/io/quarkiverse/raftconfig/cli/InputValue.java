@@ -26,9 +26,8 @@ final class InputValue {
     private InputValue() {
     }
 
-    /** In UTF-8. */
-    static byte[] read(CommandContext context) {
-        return read(context, FileArgument.STANDARD, FileArgument.STANDARD.title()).getBytes(StandardCharsets.UTF_8);
+    static String read(CommandContext context) {
+        return read(context, FileArgument.STANDARD, FileArgument.STANDARD.title());
     }
 
     /** @param name of the property. Messages have it instead of the path, which may be a secret that was typed by mistake */

@@ -88,7 +88,8 @@ public final class Main {
         if (rest.isEmpty() || delimiter < 0 || start <= delimiter || !arguments.subList(start, arguments.size()).equals(rest)) {
             return null;
         }
-        OptionSpec first = error.getCommandLine().getCommandSpec().optionsMap().get(rest.get(0).replaceFirst("(?s)=.*", ""));
+        OptionSpec first = error.getCommandLine().getCommandSpec().optionsMap()
+                .get(rest.getFirst().replaceFirst("(?s)=.*", ""));
         // A value that lacks its quotes may end with -h, and the help would succeed without a write.
         return first == null || first.usageHelp() ? null
                 : Stream.of(arguments.subList(0, delimiter), rest, arguments.subList(delimiter, start)).flatMap(List::stream)

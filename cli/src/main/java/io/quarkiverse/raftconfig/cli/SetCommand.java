@@ -80,7 +80,8 @@ final class SetCommand implements Runnable {
         // A wrong --store is reported before the user types a value.
         context.store();
         Request request = context.request("PUT", "properties", name).body("text/plain;charset=UTF-8",
-                argument == null ? Body.of(FileArgument.STANDARD.title(), InputValue.read(context))
+                argument == null
+                        ? Body.of(FileArgument.STANDARD.title(), InputValue.read(context).getBytes(StandardCharsets.UTF_8))
                         : Body.of(null, argument.getBytes(StandardCharsets.UTF_8)));
         if (argument == null || isNotSecret) {
             // The store overwrites a secret only with If-Match.
@@ -94,7 +95,7 @@ final class SetCommand implements Runnable {
     private Request ofSeveral(@Nullable String argument) {
         List<Assignment> inArguments = new ArrayList<>(further.inArguments());
         List<Assignment> inFiles = new ArrayList<>(further.inFiles());
-        (argument == null ? inFiles : inArguments).add(0, new Assignment(name, argument == null ? "-" : argument));
+        (argument == null ? inFiles : inArguments).addFirst(new Assignment(name, argument == null ? "-" : argument));
         if (isSecret && !inArguments.isEmpty()) {
             throw CommandFailure.usage("--secret stores all values of the write as secrets, so none may be in an argument.",
                     "Use --and-file. For a name that is secret anyway, such as db.password, use --stdin instead.");

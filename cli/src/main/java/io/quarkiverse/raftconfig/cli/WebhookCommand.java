@@ -1,6 +1,5 @@
 package io.quarkiverse.raftconfig.cli;
 
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
 
@@ -39,7 +38,7 @@ final class WebhookCommand {
             @Option(names = "--format", paramLabel = "FORMAT", description = "standard, or slack for Slack and compatible chats. Default: slack for hooks.slack.com, otherwise standard.") @Nullable String format,
             @Option(names = { "-m",
                     "--comment" }, paramLabel = "TEXT", description = "What it is for.") @Nullable String comment) {
-        String target = url != null ? url : new String(InputValue.read(context), StandardCharsets.UTF_8);
+        String target = url != null ? url : InputValue.read(context);
         Json response = send(context.request("POST", "webhooks").body(new WebhookRequest(target, format, comment)));
         context.show(response, () -> {
             WebhookView added = response.as(WebhookView.class);

@@ -30,7 +30,7 @@ class ArgumentsTest {
     void encodesANameAndItsParameters() {
         user.run("--app", "orders", "set", "tags.\"a/b c+d\"[0]", "1", "-m", "50% & more", "--for", "10m").success();
 
-        assertThat(store.requests().get(0).target()).startsWith("/properties/tags.%22a%2Fb%20c%2Bd%22%5B0%5D?")
+        assertThat(store.requests().getFirst().target()).startsWith("/properties/tags.%22a%2Fb%20c%2Bd%22%5B0%5D?")
                 .contains("application=orders", "comment=50%25%20%26%20more", "until=10m");
     }
 
@@ -39,7 +39,7 @@ class ArgumentsTest {
     void sendsAValueUnchanged(String value) {
         user.run("set", "x", value).success();
 
-        assertThat(store.requests().get(0).body()).isEqualTo(value);
+        assertThat(store.requests().getFirst().body()).isEqualTo(value);
     }
 
     @ParameterizedTest

@@ -41,7 +41,7 @@ class AwaitTest {
         assertThat(strict.exitCode()).isEqualTo(7);
         assertThat(strict.out()).startsWith("Revision 7");
         assertThat(strict.err()).contains(reason);
-        assertThat(store.writes().get(0).target()).contains("await=applied");
+        assertThat(store.writes().getFirst().target()).contains("await=applied");
         assertThat(user.run("set", "x", "1", "--await").exitCode()).isZero();
     }
 

@@ -102,7 +102,7 @@ class ConfirmationTest {
 
         user.run("apply", Files.writeString(directory.resolve(name), "A=1").toString(), "--dry-run").success();
 
-        assertThat(store.requests().get(0).target().contains("format=env")).isEqualTo(isEnv);
+        assertThat(store.requests().getFirst().target().contains("format=env")).isEqualTo(isEnv);
     }
 
     @Test
@@ -121,8 +121,8 @@ class ConfirmationTest {
 
         user.run("apply", file.toString(), "--format", "flagd", "--app", "orders", "--yes").success();
 
-        assertThat(writes().get(0).target()).contains("format=flagd", "application=orders", "mode=replace", "maxRemovals=5",
+        assertThat(writes().getFirst().target()).contains("format=flagd", "application=orders", "mode=replace", "maxRemovals=5",
                 "unused=reject", "secrets=missing", "unchecked=reject", "my%2Bflags.yaml");
-        assertThat(writes().get(0).header("Content-Type")).isEqualTo("application/yaml");
+        assertThat(writes().getFirst().header("Content-Type")).isEqualTo("application/yaml");
     }
 }

@@ -94,7 +94,7 @@ class DeviceLoginTest {
     /** The form of the last request for {@code target}. */
     private Map<String, String> lastForm(String target) {
         List<FakeStore.Received> all = provider.requests().stream().filter(it -> it.target().equals(target)).toList();
-        return Stream.of(all.get(all.size() - 1).body().split("&")).map(it -> it.split("=", 2))
+        return Stream.of(all.getLast().body().split("&")).map(it -> it.split("=", 2))
                 .collect(Collectors.toMap(it -> it[0], it -> URLDecoder.decode(it[1], StandardCharsets.UTF_8)));
     }
 
@@ -108,7 +108,7 @@ class DeviceLoginTest {
         User.Run login = user.run("login");
         assertThat(login.success()).endsWith("as ann.\n");
         assertThat(login.err()).contains("ABCD", "https://id/device").doesNotContain("good");
-        assertThat(Files.getPosixFilePermissions(files().get(0))).isEqualTo(PosixFilePermissions.fromString("rw-------"));
+        assertThat(Files.getPosixFilePermissions(files().getFirst())).isEqualTo(PosixFilePermissions.fromString("rw-------"));
 
         // when the access token has expired, then it is renewed once
         user.run("get", "x").success();

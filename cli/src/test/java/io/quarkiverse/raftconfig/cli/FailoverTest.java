@@ -40,8 +40,8 @@ class FailoverTest {
         assertThat(user.run("set", "x", "1").success()).startsWith("Revision 7: + x");
 
         assertThat(a.requests()).hasSize(1);
-        assertThat(b.requests().get(0).header("Idempotency-Key")).isNotEmpty()
-                .isEqualTo(a.requests().get(0).header("Idempotency-Key"));
+        assertThat(b.requests().getFirst().header("Idempotency-Key")).isNotEmpty()
+                .isEqualTo(a.requests().getFirst().header("Idempotency-Key"));
     }
 
     @ParameterizedTest
@@ -210,7 +210,7 @@ class FailoverTest {
 
         assertThat(run.success()).startsWith("Revision 7");
         assertThat(run.err()).isEqualTo("Trying on one instance of each application: 1 being observed\n");
-        assertThat(b.requests().get(0).target()).startsWith("/properties/x?").contains("trial=20s");
+        assertThat(b.requests().getFirst().target()).startsWith("/properties/x?").contains("trial=20s");
     }
 
     @Test

@@ -25,7 +25,7 @@ class HistoryTest {
     @CsvSource({ "2026-12-27,2026-12-27T00:00:00Z", "2026-12-27T09:00:00+01:00,2026-12-27T08:00:00Z" })
     void sinceTakesADayOrATime(String typed, Instant sent) {
         assertThat(sinceOf(typed)).isEqualTo(sent);
-        assertThat(store.requests().get(0).target()).contains("by=ann");
+        assertThat(store.requests().getFirst().target()).contains("by=ann");
     }
 
     @ParameterizedTest
@@ -65,7 +65,7 @@ class HistoryTest {
     private List<String> changeColumn(String fields) {
         store.answer(json("{'name':'x','revisions':[" + change(5, "ann", 29).replace("{", "{" + fields + ",") + "]}"));
         List<String> table = user.run("history", "x").success().lines().toList();
-        int start = table.get(0).indexOf("CHANGE");
+        int start = table.getFirst().indexOf("CHANGE");
         return table.stream().skip(1).map(it -> it.substring(start).split("  ", 2)[0]).toList();
     }
 
@@ -77,6 +77,6 @@ class HistoryTest {
         store.answer(json("{'revisions':[]}"));
         user.run("history", "--since", typed, "--by", "ann").success();
         return Instant.parse(
-                URLDecoder.decode(store.requests().get(0).target(), StandardCharsets.UTF_8).replaceAll(".*since=|&.*", ""));
+                URLDecoder.decode(store.requests().getFirst().target(), StandardCharsets.UTF_8).replaceAll(".*since=|&.*", ""));
     }
 }

@@ -45,7 +45,7 @@ class InputValueTest {
 
         user.run("set", "x", "--secret").success();
 
-        assertThat(store.writes().get(0).body()).isEqualTo(key);
+        assertThat(store.writes().getFirst().body()).isEqualTo(key);
     }
 
     @ParameterizedTest

@@ -119,7 +119,7 @@ class LargeInputTest {
 
         assertThat(runWithSmallHeap("restore", file.toString()).success()).contains("Restored revision 7");
 
-        assertThat(store.writes().get(0).body().length()).isEqualTo(20 << 20);
+        assertThat(store.writes().getFirst().body().length()).isEqualTo(20 << 20);
     }
 
     /** Its standard input has 400M. */

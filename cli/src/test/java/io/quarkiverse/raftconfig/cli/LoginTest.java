@@ -55,7 +55,7 @@ class LoginTest {
 
         assertThat(store.requests()).extracting(it -> it.header("Authorization")).containsExactly("Bearer all",
                 basic("ben:Xy$$42"), basic("ann:Xy$$42"));
-        assertThat(store.requests().get(0).target()).startsWith("/properties/x?");
+        assertThat(store.requests().getFirst().target()).startsWith("/properties/x?");
     }
 
     @Test
@@ -65,7 +65,7 @@ class LoginTest {
 
         User.Run run = user.run("set", "x", "1", "--json");
 
-        assertThat(store.requests().get(0).header("Authorization")).isEqualTo(basic("pipeline:canary"));
+        assertThat(store.requests().getFirst().header("Authorization")).isEqualTo(basic("pipeline:canary"));
         assertThat(run.failure(1)).contains("the password of pipeline").doesNotContain("canary");
         assertThat(run.out()).startsWith("{\"type\":\"urn:raft-config:problem:unauthorized\"")
                 .contains("\"user\":\"pipeline\"");
@@ -198,7 +198,7 @@ class LoginTest {
 
         user.run("get", "x").success();
 
-        assertThat(store.requests().get(0).header("Authorization")).isEqualTo(basic("ben:p"));
+        assertThat(store.requests().getFirst().header("Authorization")).isEqualTo(basic("ben:p"));
     }
 
     @Test

@@ -95,7 +95,7 @@ class RestartUndoTest {
     void theUndoDoesNotInheritAnExemptionOfTheWrite() {
         set("--approval", "none", "--trial", "none", "-m", "Urgent").failure(8);
 
-        assertThat(sentTo(store, "/undos").get(0).target()).doesNotContain("approval", "trial", "Urgent");
+        assertThat(sentTo(store, "/undos").getFirst().target()).doesNotContain("approval", "trial", "Urgent");
     }
 
     @Test
@@ -224,7 +224,7 @@ class RestartUndoTest {
         history("{'name':'%kiosk.zone','type':'NEW','value':'Paris'}");
 
         assertThat(set("--app", "kiosk").failure(8)).contains("has undone");
-        assertThat(sentTo(store, "/undos").get(0).target()).contains("application=kiosk");
+        assertThat(sentTo(store, "/undos").getFirst().target()).contains("application=kiosk");
     }
 
     @Test

@@ -115,7 +115,7 @@ class SeveralPropertiesTest {
 
     private FakeStore.Received onlyWrite() {
         assertThat(store.writes()).hasSize(1);
-        return store.writes().get(0);
+        return store.writes().getFirst();
     }
 
     /** @param changes names and values in turn, as in JSON with single quotes */

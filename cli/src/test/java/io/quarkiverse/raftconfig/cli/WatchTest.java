@@ -27,7 +27,7 @@ class WatchTest {
 
         assertThat(user.run("watch").success()).endsWith("x     0\n\nRevision 10 by ann at noon\n+ x: \"1\"\n");
 
-        assertThat(b.requests().get(0).target()).contains("from=9&clusterId=c1");
+        assertThat(b.requests().getFirst().target()).contains("from=9&clusterId=c1");
     }
 
     @Test
@@ -39,7 +39,7 @@ class WatchTest {
         assertThat(user.run("watch", "--from", "1", "--json").success().lines()).hasSize(2).first().asString()
                 .isEqualTo("{\"event\":\"reset\",\"data\":{\"oldestRevision\":3}}");
 
-        assertThat(b.requests().get(0).target()).doesNotContain("from");
+        assertThat(b.requests().getFirst().target()).doesNotContain("from");
     }
 
     @Test

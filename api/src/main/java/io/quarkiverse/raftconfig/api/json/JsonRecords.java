@@ -37,28 +37,30 @@ public final class JsonRecords {
 
     /** @param value a record, a tree as {@link #parse} returns it, or bytes that are JSON already. Trees may contain records */
     public static void write(@Nullable Object value, JsonGenerator out) throws IOException {
-        if (value instanceof Record record) {
-            out.writeStartObject();
-            writeFields(record, out);
-            out.writeEndObject();
-        } else if (value instanceof Map<?, ?> fields) {
-            out.writeStartObject();
-            for (Map.Entry<?, ?> field : fields.entrySet()) {
-                out.writeFieldName(field.getKey().toString());
-                write(field.getValue(), out);
+        switch (value) {
+            case Record record -> {
+                out.writeStartObject();
+                writeFields(record, out);
+                out.writeEndObject();
             }
-            out.writeEndObject();
-        } else if (value instanceof List<?> elements) {
-            out.writeStartArray();
-            for (Object element : elements) {
-                write(element, out);
+            case Map<?, ?> fields -> {
+                out.writeStartObject();
+                for (Map.Entry<?, ?> field : fields.entrySet()) {
+                    out.writeFieldName(field.getKey().toString());
+                    write(field.getValue(), out);
+                }
+                out.writeEndObject();
             }
-            out.writeEndArray();
-        } else if (value instanceof byte[] json) {
-            out.writeRawValue(new String(json, StandardCharsets.UTF_8));
-        } else {
+            case List<?> elements -> {
+                out.writeStartArray();
+                for (Object element : elements) {
+                    write(element, out);
+                }
+                out.writeEndArray();
+            }
+            case byte[] json -> out.writeRawValue(new String(json, StandardCharsets.UTF_8));
             // Without a codec, this writes strings, numbers, booleans and null.
-            out.writeObject(value);
+            case null, default -> out.writeObject(value);
         }
     }
 

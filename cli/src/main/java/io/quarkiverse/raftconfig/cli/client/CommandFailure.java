@@ -54,14 +54,13 @@ public final class CommandFailure extends RuntimeException {
 
     /** @param file a path, or {@code standard input} */
     public static CommandFailure ofFile(String action, String file, IOException cause) {
-        String reason = cause instanceof FileSystemException known ? known.getReason() : cause.getMessage();
-        if (cause instanceof NoSuchFileException) {
-            reason = "no such file or directory. Check the path";
-        } else if (cause instanceof AccessDeniedException) {
-            reason = "permission denied";
-        } else if (cause instanceof FileAlreadyExistsException) {
-            reason = "it exists. Choose another name";
-        }
+        String reason = switch (cause) {
+            case NoSuchFileException _ -> "no such file or directory. Check the path";
+            case AccessDeniedException _ -> "permission denied";
+            case FileAlreadyExistsException _ -> "it exists. Choose another name";
+            case FileSystemException known -> known.getReason();
+            default -> cause.getMessage();
+        };
         return usage("Can't " + action + " " + file + ": " + reason + ".");
     }
 

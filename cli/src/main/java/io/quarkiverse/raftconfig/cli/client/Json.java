@@ -123,15 +123,17 @@ public final class Json {
 
     private static @Nullable Object replaced(@Nullable Object content, boolean isChosen, Set<String> fields,
             UnaryOperator<String> replacement) {
-        if (content instanceof Map<?, ?> members) {
-            Map<Object, @Nullable Object> copy = new LinkedHashMap<>();
-            members.forEach((name, member) -> copy.put(name,
-                    replaced(member, fields.contains(name.toString()), fields, replacement)));
-            return copy;
-        } else if (content instanceof List<?> elements) {
-            return elements.stream().map(it -> replaced(it, isChosen, fields, replacement)).toList();
-        }
-        return isChosen && content instanceof String text ? replacement.apply(text) : content;
+        return switch (content) {
+            case Map<?, ?> members -> {
+                Map<Object, @Nullable Object> copy = new LinkedHashMap<>();
+                members.forEach((name, member) -> copy.put(name,
+                        replaced(member, fields.contains(name.toString()), fields, replacement)));
+                yield copy;
+            }
+            case List<?> elements -> elements.stream().map(it -> replaced(it, isChosen, fields, replacement)).toList();
+            case String text when isChosen -> replacement.apply(text);
+            case null, default -> content;
+        };
     }
 
     public boolean isMissing() {

@@ -315,7 +315,7 @@ public final class StoreClient {
         }
         Body body = request.body();
         if (!response.isProblem()) {
-            lines.add(0, "The request was rejected with HTTP status " + response.status() + "."
+            lines.addFirst("The request was rejected with HTTP status " + response.status() + "."
                     + (response.status() == 413 ? " Raise quarkus.http.limits.max-body-size, or the limit of a proxy." : ""));
         }
         if (response.status() == 413 && body.origin() != null) {
@@ -348,14 +348,14 @@ public final class StoreClient {
 
     private CommandFailure notReachable(Request request, boolean isBusy, List<String> reasons) {
         List<String> lines = new ArrayList<>(reasons);
-        lines.add(0, "The store " + name + (isBusy ? " has too many requests. Try again later." : " is not reachable.")
+        lines.addFirst("The store " + name + (isBusy ? " has too many requests. Try again later." : " is not reachable.")
                 + (request.isRead() ? "" : " Nothing was changed."));
         return new CommandFailure(ExitCode.NOT_REACHABLE, lines, Json.MISSING);
     }
 
     private CommandFailure withoutLeader(Request request, List<String> reasons) {
         List<String> lines = new ArrayList<>(reasons);
-        lines.add(0, "The store " + name + " has no leader. It has probably lost the majority of its members."
+        lines.addFirst("The store " + name + " has no leader. It has probably lost the majority of its members."
                 + (request.isRead() ? "" : " Nothing was changed."));
         lines.add("raft-config status shows the members. Until they are back, get, list and export work with --local.");
         return new CommandFailure(ExitCode.NOT_REACHABLE, lines, Json.MISSING);
@@ -363,7 +363,7 @@ public final class StoreClient {
 
     private static CommandFailure unknown(Request request, List<String> reasons, Json laterProblem) {
         List<String> lines = new ArrayList<>(reasons);
-        lines.add(0, "The outcome is unknown: the change may have been made. To check, run: " + request.howToCheck());
+        lines.addFirst("The outcome is unknown: the change may have been made. To check, run: " + request.howToCheck());
         if (!laterProblem.isMissing()) {
             lines.add("The store rejected the retry: " + Response.messageOf(laterProblem.as(ProblemView.class)));
         }

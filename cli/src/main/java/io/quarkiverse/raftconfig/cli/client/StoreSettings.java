@@ -62,7 +62,7 @@ public final class StoreSettings {
 
     /** For messages. */
     String name() {
-        return name != null ? name : URI.create(addresses.get(0)).getRawAuthority();
+        return name != null ? name : URI.create(addresses.getFirst()).getRawAuthority();
     }
 
     /** Each one ends with {@code /v1}. */
@@ -119,7 +119,7 @@ public final class StoreSettings {
     /** Not beside the file of stores, which people copy to other machines. */
     Path loginFile() {
         return nonEmpty("XDG_STATE_HOME").map(Path::of).orElse(home().resolve(".local/state")).resolve("raft-config")
-                .resolve(addresses.get(0).replaceFirst("/v1$", "").replaceAll("[^\\w.-]+", "_") + ".json");
+                .resolve(addresses.getFirst().replaceFirst("/v1$", "").replaceAll("[^\\w.-]+", "_") + ".json");
     }
 
     /** What selects this store in a command that is suggested to the user. */

@@ -1,9 +1,9 @@
 package io.quarkiverse.raftconfig.cli.restart;
 
-import java.util.Objects;
-import io.quarkiverse.raftconfig.api.DurationForm;
 import java.time.Duration;
+import java.util.Objects;
 
+import io.quarkiverse.raftconfig.api.DurationForm;
 import io.quarkiverse.raftconfig.cli.client.CommandFailure;
 
 /** @param timeout how long a restart may make no progress, such as {@code 5m} */

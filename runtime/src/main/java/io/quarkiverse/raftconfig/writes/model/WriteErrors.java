@@ -49,16 +49,21 @@ public final class WriteErrors {
 
     /** @throws RaftConfigException if the state has rejected {@code command} */
     public static void throwIfRejected(Outcome outcome, StampedCommand command) {
-        if (outcome instanceof Outcome.Mismatch mismatch) {
-            throw new RevisionMismatch(RecordKind.propertyOf(mismatch.name()), mismatch.currentRevision());
-        } else if (outcome instanceof Outcome.Compacted compacted && command instanceof Rollback rollback) {
-            throw new RevisionCompacted(rollback.toRevision(), compacted.oldestRevision());
-        } else if (outcome instanceof Outcome.KeysExhausted) {
-            throw new LimitExceeded(LimitExceeded.Kind.TOO_MANY_REQUESTS, "all idempotency keys are in use "
-                    + "(quarkus.raft-config.idempotency.keys). Retry when some have expired "
-                    + "(quarkus.raft-config.idempotency.age)");
-        } else if (!(outcome instanceof Outcome.Applied || outcome instanceof Outcome.RolledBack)) {
-            throw new AssertionError("unhandled outcome: " + outcome);
+        switch (outcome) {
+            case Outcome.Applied _,Outcome.RolledBack _ -> {
+            }
+            case Outcome.Mismatch(String name, long currentRevision) ->
+                throw new RevisionMismatch(RecordKind.propertyOf(name), currentRevision);
+            case Outcome.Compacted(long oldestRevision) when command instanceof Rollback rollback ->
+                throw new RevisionCompacted(rollback.toRevision(), oldestRevision);
+            case Outcome.KeysExhausted _ ->
+                throw new LimitExceeded(LimitExceeded.Kind.TOO_MANY_REQUESTS, "all idempotency keys are in use "
+                        + "(quarkus.raft-config.idempotency.keys). Retry when some have expired "
+                        + "(quarkus.raft-config.idempotency.age)");
+            case Outcome.Compacted _,Outcome.KeyReused _,Outcome.Forgotten _ ->
+                throw new AssertionError("not an outcome for the caller: " + outcome);
+            case Outcome.PartTaken _,Outcome.Restored _,Outcome.NotRestored _ ->
+                throw new AssertionError("not the outcome of a write: " + outcome);
         }
     }
 }

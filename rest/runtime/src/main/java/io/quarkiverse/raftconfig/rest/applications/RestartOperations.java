@@ -1,13 +1,11 @@
 package io.quarkiverse.raftconfig.rest.applications;
 
-import io.quarkiverse.raftconfig.api.DurationForm;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import jakarta.ws.rs.core.Response.ResponseBuilder;
@@ -16,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
+import io.quarkiverse.raftconfig.api.DurationForm;
 import io.quarkiverse.raftconfig.api.applications.RestartRequest;
 import io.quarkiverse.raftconfig.api.applications.RestartView;
 import io.quarkiverse.raftconfig.cluster.node.MemberNode;

@@ -53,7 +53,7 @@ final class JsonTree {
     /** @throws Problem if {@code text} is not one object, or is too large */
     static ObjectNode read(String text, boolean isJson, FileLimits limits) {
         List<Node> documents = isJson ? List.of(JsonFile.parse(text, limits)) : YamlFile.parse(text, limits);
-        if (documents.size() != 1 || !(documents.get(0) instanceof MappingNode root)) {
+        if (documents.size() != 1 || !(documents.getFirst() instanceof MappingNode root)) {
             throw Problem.invalid("body", "must be one document with a mapping");
         }
         return new JsonTree(limits).object(root, 1);

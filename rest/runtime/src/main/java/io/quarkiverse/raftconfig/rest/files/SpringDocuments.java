@@ -109,7 +109,7 @@ final class SpringDocuments {
     /** Spring overrides a list as a whole. */
     private static String setting(String name) {
         List<String> lists = ParsedName.of(name).listsAround();
-        return lists.isEmpty() ? name : lists.get(0);
+        return lists.isEmpty() ? name : lists.getFirst();
     }
 
     private static Condition removeCondition(Map<String, @Nullable String> document) {

@@ -140,16 +140,16 @@ final class TreeReader {
             return;
         }
         requireAllowed(name, depth);
-        if (node instanceof SequenceNode sequence) {
-            readList(name, sequence.getValue(), depth);
-        } else if (node instanceof MappingNode mapping) {
-            Map<@Nullable String, Node> members = members(mapping, depth);
-            if (members.isEmpty()) {
-                values.add(name, null);
+        switch (node) {
+            case SequenceNode sequence -> readList(name, sequence.getValue(), depth);
+            case MappingNode mapping -> {
+                Map<@Nullable String, Node> members = members(mapping, depth);
+                if (members.isEmpty()) {
+                    values.add(name, null);
+                }
+                members.forEach((key, member) -> read(below(name, key), member, depth + 1));
             }
-            members.forEach((key, member) -> read(below(name, key), member, depth + 1));
-        } else {
-            throw new AssertionError("unhandled node: " + node.getNodeId());
+            default -> throw new AssertionError("the composer has left an alias: " + node.getNodeId());
         }
     }
 

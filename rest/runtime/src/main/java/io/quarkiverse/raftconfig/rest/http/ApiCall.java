@@ -155,7 +155,7 @@ public final class ApiCall {
         if (known.add(name) && values != null && values.size() > 1) {
             checks.addViolation(name, "must be given once");
         }
-        return values == null ? null : values.get(0);
+        return values == null ? null : values.getFirst();
     }
 
     /** A parameter that is one of a few words; null if missing. */

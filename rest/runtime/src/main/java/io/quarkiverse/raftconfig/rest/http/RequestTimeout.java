@@ -1,13 +1,10 @@
 package io.quarkiverse.raftconfig.rest.http;
 
-import io.quarkiverse.raftconfig.api.DurationForm;
 import java.time.Duration;
-import java.time.temporal.ChronoUnit;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.api.DurationForm;
 import io.quarkiverse.raftconfig.cluster.TimeLimits;
 
 /**

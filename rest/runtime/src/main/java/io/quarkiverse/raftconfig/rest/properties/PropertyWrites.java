@@ -162,14 +162,14 @@ public final class PropertyWrites {
 
     private Uni<ResponseBuilder> written(CompletedWrite completed, WriteRequest request) {
         Outcome.Applied outcome = completed.applied();
-        Outcome.Result result = outcome.results().get(0);
+        Outcome.Result result = outcome.results().getFirst();
         return writeResponses.response(request, completed, result.existed() ? 200 : 201, outcome.revision(),
                 writeResponses.result(request, completed));
     }
 
     private Uni<ResponseBuilder> removed(CompletedWrite completed, WriteRequest request) {
         Outcome.Applied outcome = completed.applied();
-        Outcome.Result result = outcome.results().get(0);
+        Outcome.Result result = outcome.results().getFirst();
         if (!result.existed()) {
             throw Problem.notFound("There is no property " + result.name());
         }

@@ -1,13 +1,11 @@
 package io.quarkiverse.raftconfig.rest.properties;
 
-import io.quarkiverse.raftconfig.api.DurationForm;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.api.DurationForm;
 import io.quarkiverse.raftconfig.properties.command.PlannedTime;
 import io.quarkiverse.raftconfig.rest.http.RequestChecks;
 import io.quarkiverse.raftconfig.writes.model.WriteSchedule;

@@ -1,6 +1,5 @@
 package io.quarkiverse.raftconfig.rest.properties;
 
-import io.quarkiverse.raftconfig.api.DurationForm;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,9 +8,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.WriteOptions;
+import io.quarkiverse.raftconfig.api.DurationForm;
 import io.quarkiverse.raftconfig.fleet.followers.ObjectionKind;
 import io.quarkiverse.raftconfig.rest.http.ApiCall;
-import io.quarkiverse.raftconfig.rest.http.RequestTimeout;
 
 /**
  * The parameters that say who takes part in a trial, and when it passes. The trial of a proposal gets them from its approval.

@@ -77,7 +77,7 @@ final class SpringListMerger {
                     || ParsedName.of(name).listsAround().stream().anyMatch(replaced::contains));
             SortedMap<String, String> completed = new TreeMap<>(source);
             elements.forEach((name, value) -> {
-                if (withElements.contains(ParsedName.of(name).listsAround().get(0))) {
+                if (withElements.contains(ParsedName.of(name).listsAround().getFirst())) {
                     memory.accept(MemoryEstimates.ofShown(name, value));
                     completed.putIfAbsent(name, value);
                 }

@@ -171,17 +171,18 @@ final class EventStream {
             event = watch.next();
         }
         isSnapshot = event instanceof WatchEvent.Snapshot;
-        if (event instanceof WatchEvent.Snapshot opening) {
-            parts = encoder.snapshot(opening.state(), watch.takeStateOfEvent(), selection, watch.clusterId());
-            return parts.next();
-        } else if (event instanceof WatchEvent.Change change) {
-            parts = encoder.change(change.revision(), watch.takeStateOfEvent().causeOf(change.revision().revision()),
-                    selection);
-            return parts.next();
-        } else if (event instanceof WatchEvent.Reset reset) {
-            return EventEncoder.reset(reset.oldestRevision());
-        }
-        return null;
+        return switch (event) {
+            case null -> null;
+            case WatchEvent.Snapshot(var state) -> {
+                parts = encoder.snapshot(state, watch.takeStateOfEvent(), selection, watch.clusterId());
+                yield parts.next();
+            }
+            case WatchEvent.Change(var revision) -> {
+                parts = encoder.change(revision, watch.takeStateOfEvent().causeOf(revision.revision()), selection);
+                yield parts.next();
+            }
+            case WatchEvent.Reset(long oldestRevision) -> EventEncoder.reset(oldestRevision);
+        };
     }
 
     /** Sends a bookmark. Closes the connection if the client does not read any more. */

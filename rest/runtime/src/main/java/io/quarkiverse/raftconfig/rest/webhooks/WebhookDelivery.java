@@ -124,7 +124,7 @@ final class WebhookDelivery {
             revision = Math.max(revision, newestRevision);
             return null;
         }
-        WebhookEvent next = waiting.size() > SINGLE_EVENTS_MAX ? events.combinedAfter(revision, now) : waiting.get(0);
+        WebhookEvent next = waiting.size() > SINGLE_EVENTS_MAX ? events.combinedAfter(revision, now) : waiting.getFirst();
         pendingSummary = next.type() == EventType.EVENTS_MISSED || next.type() == EventType.EVENTS_COMBINED ? next : null;
         return next;
     }

@@ -124,7 +124,8 @@ final class WebhookEvents {
             return event(EventType.PROPOSAL_ENDED, revision, cause, ended.names(), "history", ended);
         } else if (!dropped.isEmpty()) {
             // The comment and the cause of the revision have the reason, which may name another application.
-            Revision asPlanned = new Revision(number, dropped.get(0).by(), revision.at(), dropped.get(0).comment(), List.of());
+            Revision asPlanned = new Revision(number, dropped.getFirst().by(), revision.at(), dropped.getFirst().comment(),
+                    List.of());
             return event(EventType.PLAN_DROPPED, asPlanned, Cause.of(cause.kind()),
                     dropped.stream().map(PlannedChange::name).toList(), "history", null);
         }
