@@ -95,8 +95,8 @@
              The same holds for Maven itself, see .mvn/jvm.config. -->
         <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xms600m -Xmn300m -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=240m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</argLine>
         <!-- NullAway checks the main sources in each build. With -Perror-prone, Error Prone runs its default checks too, on all sources.
-             IfChainToSwitch is off: it also suggests a switch for a value that may be null, which would throw. -->
-        <errorprone.options>-XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-.*sources/.* -Xep:MissingSummary:OFF -Xep:IfChainToSwitch:OFF -Xep:DefaultLocale:ERROR -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=false -XepOpt:NullAway:ExcludedFieldAnnotations=jakarta.inject.Inject,org.eclipse.microprofile.config.inject.ConfigProperty,org.junit.jupiter.api.io.TempDir</errorprone.options>
+             With EnableSafe, the switch that IfChainToSwitch suggests also takes null, as the chain of conditions did. -->
+        <errorprone.options>-XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-.*sources/.* -Xep:MissingSummary:OFF -XepOpt:IfChainToSwitch:EnableSafe=true -Xep:DefaultLocale:ERROR -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=false -XepOpt:NullAway:ExcludedFieldAnnotations=jakarta.inject.Inject,org.eclipse.microprofile.config.inject.ConfigProperty,org.junit.jupiter.api.io.TempDir</errorprone.options>
         <errorprone.of-main>-Xplugin:ErrorProne -XepDisableAllChecks ${errorprone.options}</errorprone.of-main>
         <errorprone.of-tests>-XDerrorprone=off</errorprone.of-tests>
         <!-- A test with one of these tags runs in the part of that name (see .ci/part). Not any(): @QuarkusTest has a tag too. -->
