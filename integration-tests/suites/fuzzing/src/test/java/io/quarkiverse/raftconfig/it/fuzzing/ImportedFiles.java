@@ -91,7 +91,7 @@ record ImportedFiles(Consumer<byte[]> reader, List<String> templates) implements
     static final Parser FLAGD = new ImportedFiles(file -> {
         String text = TextDecoder.decodeFile(file, UTF_8);
         NonConfigFileDetector.rejectText(text, FileFormat.JSON);
-        return FlagdFile.read(text, text.startsWith("{") ? FileFormat.JSON : FileFormat.YAML, limits(text))
+        FlagdFile.read(text, text.startsWith("{") ? FileFormat.JSON : FileFormat.YAML, limits(text))
                 .values(FlagdFile.of(List.of(), name -> false, ImportedFiles::anyMemory), limits(text)).byName();
     }, List.of("""
             {"$evaluators": {"staff": {"in": [{"var": "id"}, [«NUMBER, »"TEXT"]]}}, "metadata": {"team": "a"}, "flags": {
@@ -118,7 +118,6 @@ record ImportedFiles(Consumer<byte[]> reader, List<String> templates) implements
             NonConfigFileDetector.rejectText(text, format);
             var values = format.read(text, limits(text)).byName();
             NonConfigFileDetector.rejectValues(values, text, format, true);
-            return values;
         }, List.of(templates));
     }
 
