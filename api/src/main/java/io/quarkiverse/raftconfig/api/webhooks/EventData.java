@@ -83,7 +83,7 @@ public sealed interface EventData {
             EventData first,
             int count,
             long toRevision,
-            Names names,
+            @Inline Names names,
             List<String> revealed,
             List<String> authors) {
     }

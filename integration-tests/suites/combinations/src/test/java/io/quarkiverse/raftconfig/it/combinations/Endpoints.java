@@ -14,6 +14,9 @@ import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 
+import com.fasterxml.jackson.databind.JsonNode;
+
+import io.quarkiverse.raftconfig.rest.http.Json;
 import io.quarkiverse.raftconfig.rest.webhooks.DeliveryResult;
 import io.quarkiverse.raftconfig.rest.webhooks.Webhook;
 import io.quarkiverse.raftconfig.rest.webhooks.WebhookEvent;
@@ -26,11 +29,22 @@ final class Endpoints implements WebhookSender {
 
     private final Installation installation;
     private final Map<String, DeliveryResult> answers = new HashMap<>();
-    private final Map<String, Function<WebhookEvent, @Nullable String>> firewalls = new HashMap<>();
+    private final Map<String, Function<Event, @Nullable String>> firewalls = new HashMap<>();
     private final Map<String, Supplier<CompletionStage<DeliveryResult>>> bugs = new HashMap<>();
     private final List<Attempt> attempts = new ArrayList<>();
 
-    record Attempt(String webhook, WebhookEvent event, Instant at, boolean isAccepted) {
+    /** An event as its receiver reads it. */
+    record Event(String id, WebhookEvent.EventType type, Instant at, long revision, JsonNode json) {
+        static Event of(WebhookEvent event) {
+            return new Event(event.id(), event.type(), event.at(), event.revision(), Json.readObject(Json.bytes(event.view())));
+        }
+
+        JsonNode data() {
+            return json.path("data");
+        }
+    }
+
+    record Attempt(String webhook, Event event, Instant at, boolean isAccepted) {
     }
 
     Endpoints(Installation installation) {
@@ -65,7 +79,7 @@ final class Endpoints implements WebhookSender {
     }
 
     /** These events get {@code outcome}, and the others the usual answer. */
-    void reject(String webhook, String outcome, Predicate<WebhookEvent> events) {
+    void reject(String webhook, String outcome, Predicate<Event> events) {
         firewalls.put(webhook, event -> events.test(event) ? outcome : null);
     }
 
@@ -75,7 +89,8 @@ final class Endpoints implements WebhookSender {
     }
 
     @Override
-    public CompletionStage<DeliveryResult> send(Webhook webhook, WebhookEvent event, Duration timeout) {
+    public CompletionStage<DeliveryResult> send(Webhook webhook, WebhookEvent sent, Duration timeout) {
+        Event event = Event.of(sent);
         if (bugs.containsKey(webhook.id())) {
             return bugs.get(webhook.id()).get();
         }
@@ -93,7 +108,7 @@ final class Endpoints implements WebhookSender {
     }
 
     /** Those that the endpoint has accepted, with repetitions. */
-    List<WebhookEvent> events(String webhook) {
+    List<Event> events(String webhook) {
         return attempts(webhook).stream().filter(Attempt::isAccepted).map(Attempt::event).toList();
     }
 

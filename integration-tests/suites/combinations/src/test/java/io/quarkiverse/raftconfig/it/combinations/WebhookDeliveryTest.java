@@ -52,7 +52,7 @@ class WebhookDeliveryTest {
         // then
         assertThat(names(orders)).containsExactly("stored", "delivered", "delivered", "waiting");
         assertThat(endpoints.events(orders).get(2)).isEqualTo(endpoints.events(orders).get(1));
-        assertThat(endpoints.events(orders)).extracting(WebhookEvent::id).noneMatch(id -> id.contains("."));
+        assertThat(endpoints.events(orders)).extracting(Endpoints.Event::id).noneMatch(id -> id.contains("."));
     }
 
     @Test
@@ -302,8 +302,10 @@ class WebhookDeliveryTest {
 
         assertThat(endpoints.attempts(chat)).anyMatch(it -> it.event().type() == WebhookEvent.EventType.EVENTS_COMBINED);
         assertThat(endpoints.summaries(chat)).contains("events.missed");
-        assertThat(endpoints.events(chat).stream().flatMap(it -> it.data().findValues("names").stream())
-                .flatMap(JsonNode::valueStream).map(JsonNode::asText)).containsExactly("a", "b", "c", "d", "e", "f");
+        assertThat(endpoints.events(chat).stream().map(Endpoints.Event::data)
+                .flatMap(it -> it.has("lines") ? it.get("lines").valueStream() : Stream.of(it))
+                .flatMap(it -> it.path("names").valueStream())
+                .map(JsonNode::asText)).containsExactly("a", "b", "c", "d", "e", "f");
     }
 
     @Test
@@ -384,7 +386,7 @@ class WebhookDeliveryTest {
         // then the program gets the proposal between the missed ranges, and the chat gets it too
         assertThat(all.summaries(webhooks.get(0))).containsExactly("properties.changed [\"%billing.size\"]", "events.missed",
                 "proposal.waiting [\"%billing.shop.limit\"]", "events.missed");
-        assertThat(all.events(webhooks.get(0))).extracting(WebhookEvent::revision).startsWith(both, proposal - 1, proposal)
+        assertThat(all.events(webhooks.get(0))).extracting(Endpoints.Event::revision).startsWith(both, proposal - 1, proposal)
                 .last().matches(it -> it >= last);
         assertThat(all.events(webhooks.get(0)).get(3).data().get("fromRevision").asLong()).isEqualTo(proposal + 1);
         assertThat(all.events(webhooks.get(0)).getFirst().data().path("mayBeIncomplete").asBoolean()).isTrue();

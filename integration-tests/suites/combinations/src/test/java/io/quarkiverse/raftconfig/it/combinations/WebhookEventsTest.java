@@ -180,7 +180,7 @@ class WebhookEventsTest {
 
         // when a start fails after that, then that is another event
         fail(installation, "orders", 6);
-        assertThat(endpoints.events(orders)).extracting(WebhookEvent::id).hasSize(3).doesNotHaveDuplicates();
+        assertThat(endpoints.events(orders)).extracting(Endpoints.Event::id).hasSize(3).doesNotHaveDuplicates();
     }
 
     @Test
