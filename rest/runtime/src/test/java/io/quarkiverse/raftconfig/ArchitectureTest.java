@@ -149,9 +149,9 @@ class ArchitectureTest {
                 and(node, "cluster.node", "fleet", "fleet.followers.host", "fleet.trials.host", "fleet.followers",
                         "fleet.checks",
                         "fleet.checks.model"));
-        List<String> writes = with(and(node, "properties.name", "cluster.node", "writes.call", "fleet", "fleet.followers.host",
+        List<String> writes = and(node, "properties.name", "cluster.node", "writes.call", "fleet", "fleet.followers.host",
                 "fleet.trials.host", "properties.secrets", "fleet.followers", "fleet.trials", "fleet.checks",
-                "fleet.checks.model"), MUTINY);
+                "fleet.checks.model");
         arrows.put(".writes.model", writes);
         arrows.put(".writes.rules", and(writes, "writes.model"));
         arrows.put(".writes.kinds", and(writes, "writes.model"));

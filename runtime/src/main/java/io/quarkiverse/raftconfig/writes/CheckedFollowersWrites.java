@@ -39,6 +39,7 @@ import io.quarkiverse.raftconfig.writes.kinds.FormReplacement;
 import io.quarkiverse.raftconfig.writes.kinds.RollbackWrite;
 import io.quarkiverse.raftconfig.writes.model.Write;
 import io.quarkiverse.raftconfig.writes.model.WriteContext;
+import io.quarkiverse.raftconfig.writes.steps.FollowerWriteRecheck;
 import io.quarkiverse.raftconfig.writes.steps.Writer;
 
 /**
@@ -60,7 +61,7 @@ public record CheckedFollowersWrites(List<String> prefixes, Supplier<Writer> wri
 
     @Override
     public CompletionStage<Accepted> accepted(@Nullable String follower, byte[] sent, Purpose purpose, boolean isRehearsed,
-            long timeoutMillis) {
+            long checkedRevision, long timeoutMillis) {
         return CompletableFuture.completedFuture(sent).thenCompose(bytes -> {
             Command command = FollowerCommand.decode(bytes);
             StampedCommand inner = command instanceof SessionCommand sessionCommand ? sessionCommand.write()
@@ -73,11 +74,17 @@ public record CheckedFollowersWrites(List<String> prefixes, Supplier<Writer> wri
             Command accepted = command instanceof SessionCommand sessionCommand
                     ? new SessionCommand(sessionCommand.session(), sessionCommand.serial(), sessionCommand.begunAfter(), named)
                     : named;
+            // A follower of the previous release does not replace other forms, and its dry runs name no cause.
+            boolean replacesForms = purpose == Purpose.DRY_RUN ? inner.stamp().cause() != null
+                    : checkedRevision != FeedRequest.Write.NOT_CHECKED;
+            boolean goesBack = inner.cause().kind() == Cause.Kind.UNDO || inner.cause().kind() == Cause.Kind.ROLLBACK;
             Write write = permitted(named, Duration.ofMillis(timeoutMillis))
                     .with(Write.Option.DRY_RUN, purpose == Purpose.DRY_RUN)
-                    .with(Write.Option.REHEARSED_FOR_FOLLOWER, isRehearsed);
-            CheckInputs otherForms = FormReplacement.inputs(write, named, writer.get().localContext().forms());
-            return writer.get().recheck().check(write, (StampedCommand) accepted, purpose == Purpose.COPY)
+                    .with(Write.Option.REHEARSED_FOR_FOLLOWER, isRehearsed)
+                    .with(Write.Option.COMPLETED_BY_FOLLOWER, replacesForms && !goesBack);
+            CheckInputs otherForms = checkedRevision == FeedRequest.Write.NOT_CHECKED ? CheckInputs.NONE
+                    : FormReplacement.inputs(write, named, writer.get().localContext().forms()).at(checkedRevision);
+            return writer.get().recheck().check(write, (StampedCommand) accepted, otherForms, purpose == Purpose.COPY)
                     .thenApply(checkResults -> new Accepted(accepted, checkResults, otherForms.and(checkResults.inputs())));
         }).exceptionally(failure -> {
             Throwable cause = RequestFailedException.unwrapped(failure);

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 import io.quarkiverse.raftconfig.PlannedChange;
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.RevisionMismatch;
+import io.quarkiverse.raftconfig.cluster.ports.RequestFailedException;
 import io.quarkiverse.raftconfig.messages.RaftConfigLog;
 import io.quarkiverse.raftconfig.properties.command.PlannedTime.Clocks;
 import io.quarkiverse.raftconfig.properties.command.Transaction;
@@ -29,6 +30,7 @@ import io.quarkiverse.raftconfig.writes.kinds.BeginPlanWrite;
 import io.quarkiverse.raftconfig.writes.kinds.EndPlanWrite;
 import io.quarkiverse.raftconfig.writes.model.Write;
 import io.quarkiverse.raftconfig.writes.model.WriteKind;
+import io.quarkiverse.raftconfig.writes.steps.EndedWrite;
 import io.quarkiverse.raftconfig.writes.steps.Writer;
 
 /**
@@ -184,25 +186,36 @@ public final class DuePlans {
         return obsolete != null ? obsolete : decrypted.due(time, without);
     }
 
+    @SuppressWarnings("FutureReturnValueIgnored") // The last stage handles each failure.
     private void write(NextPlanStep due) {
-        boolean begins = due.kind() == PlannedChange.Kind.BEGIN;
-        WriteKind kind = begins ? BeginPlanWrite.KIND : EndPlanWrite.KIND;
-        writer.get().write(Write.decoded(Write.Origin.LEADER, kind, due.transaction(), TIMEOUT)).subscribe().with(done -> {
-            if (due.droppedBecause() != null) {
-                RaftConfigLog.LOG.planDropped(String.join(", ", due.names()), due.droppedBecause());
-            }
+        WriteKind kind = due.kind() == PlannedChange.Kind.BEGIN ? BeginPlanWrite.KIND : EndPlanWrite.KIND;
+        Writer planWriter = writer.get();
+        planWriter.write(Write.decoded(Write.Origin.LEADER, kind, due.transaction(), TIMEOUT))
+                .thenApplyAsync(EndedWrite::report, planWriter.answers()).whenComplete((_, failure) -> {
+                    if (failure == null) {
+                        made(due);
+                    } else {
+                        failed(due, RequestFailedException.unwrapped(failure));
+                    }
+                });
+    }
+
+    private void made(NextPlanStep due) {
+        if (due.droppedBecause() != null) {
+            RaftConfigLog.LOG.planDropped(String.join(", ", due.names()), due.droppedBecause());
+        }
+        written(due);
+    }
+
+    private void failed(NextPlanStep due, Throwable failure) {
+        if (due.kind() == PlannedChange.Kind.BEGIN && failure instanceof RejectedWrite rejected && isPermanent(rejected)) {
+            // The message has the rule, but not the value.
+            write(due.dropped(String.valueOf(rejected.forJavaApi().getMessage())));
+        } else if (failure instanceof RevisionMismatch && due.transaction().expectedRevision() == Transaction.ANY_REVISION) {
             written(due);
-        }, failure -> {
-            if (begins && failure instanceof RejectedWrite rejected && isPermanent(rejected)) {
-                // The message has the rule, but not the value.
-                write(due.dropped(String.valueOf(rejected.forJavaApi().getMessage())));
-            } else if (failure instanceof RevisionMismatch
-                    && due.transaction().expectedRevision() == Transaction.ANY_REVISION) {
-                written(due);
-            } else {
-                postpone(due);
-            }
-        });
+        } else {
+            postpone(due);
+        }
     }
 
     /** Whether no retry can succeed. */

@@ -24,7 +24,6 @@ import io.quarkiverse.raftconfig.properties.secrets.EncryptionKey;
 import io.quarkiverse.raftconfig.properties.secrets.HiddenValues;
 import io.quarkiverse.raftconfig.properties.secrets.SecretEncryption;
 import io.quarkiverse.raftconfig.properties.secrets.SecretEncryption.Choice;
-import io.quarkiverse.raftconfig.properties.state.CheckInputs;
 import io.quarkiverse.raftconfig.properties.state.Plans;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
 import io.quarkiverse.raftconfig.properties.state.RecordKind;
@@ -32,6 +31,7 @@ import io.quarkiverse.raftconfig.properties.state.RecordKind.Encryption;
 import io.quarkiverse.raftconfig.rejection.RejectedWrite;
 import io.quarkiverse.raftconfig.writes.call.Deadline;
 import io.quarkiverse.raftconfig.writes.call.RetryingNodeClient;
+import io.quarkiverse.raftconfig.writes.model.Write;
 import io.quarkiverse.raftconfig.writes.model.WriteErrors;
 import io.quarkiverse.raftconfig.writes.rules.SecretReaders;
 import io.quarkiverse.raftconfig.writes.rules.WriteValidator;
@@ -146,8 +146,7 @@ public record StoredSecrets(RetryingNodeClient nodeClient, WriteValidator valida
         Transaction transaction = new Transaction(Transaction.Stamp.NONE.keeping(HistoryLimits.NOTHING), by,
                 changes.isEmpty() ? null : "encrypted with key " + key, null, changes);
         // A mismatch means that a secret was written meanwhile: the caller tries again.
-        return nodeClient.proposingOnce(transaction, CheckInputs.NONE, deadline, checkResults -> {
-        })
+        return nodeClient.proposingOnce(transaction, deadline)
                 .thenApply(outcome -> outcome instanceof Outcome.Applied ? changes.size() : 0);
     }
 

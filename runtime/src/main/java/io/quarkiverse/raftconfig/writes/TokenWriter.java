@@ -14,13 +14,13 @@ import io.quarkiverse.raftconfig.ReadOptions;
 import io.quarkiverse.raftconfig.fleet.followers.TokenAuthority;
 import io.quarkiverse.raftconfig.properties.command.Outcome;
 import io.quarkiverse.raftconfig.properties.command.Transaction;
-import io.quarkiverse.raftconfig.properties.state.CheckInputs;
 import io.quarkiverse.raftconfig.properties.state.StoredToken;
 import io.quarkiverse.raftconfig.properties.state.TokenScope;
 import io.quarkiverse.raftconfig.rejection.ReasonCode;
 import io.quarkiverse.raftconfig.rejection.RejectedWrite;
 import io.quarkiverse.raftconfig.writes.call.Deadline;
 import io.quarkiverse.raftconfig.writes.call.RetryingNodeClient;
+import io.quarkiverse.raftconfig.writes.model.Write;
 
 /**
  * Creates and withdraws the tokens of applications. No property changes, so this is not a {@link Write}. The caller checks the
@@ -60,7 +60,7 @@ public record TokenWriter(RetryingNodeClient nodeClient) {
                             List.of(StoredToken.granting(issued.key(), issued.scope())));
                     return (isByAdmin ? propose(grant, deadline) : proposeIfRoom(grant, issued.scope(), deadline))
                             .thenApply(outcome -> {
-                                Property stored = ((Outcome.Applied) outcome).results().get(0).property();
+                                Property stored = ((Outcome.Applied) outcome).results().getFirst().property();
                                 return new Created(issued.text(), StoredToken.of(Objects.requireNonNull(stored)));
                             });
                 }, others);
@@ -99,7 +99,6 @@ public record TokenWriter(RetryingNodeClient nodeClient) {
     }
 
     private CompletableFuture<Outcome> propose(Transaction transaction, Deadline deadline) {
-        return nodeClient.proposingOnce(transaction, CheckInputs.NONE, deadline, checkResults -> {
-        });
+        return nodeClient.proposingOnce(transaction, deadline);
     }
 }

@@ -23,8 +23,14 @@ public sealed interface FeedRequest {
      * @param isCopy whether it was sent before: then it may have been made, even if this member rejects it
      * @param isRehearsed whether the applications are to rehearse it. False for a repair, with {@code broken=accept}, and from
      *        the previous release, whose callers could not overrule a rehearsal
+     * @param checkedRevision of the state in which the follower has looked for other forms of its lists and maps. It is
+     *        {@link #NOT_CHECKED} from the previous release, which does not look for them
      */
-    record Write(ClusterId cluster, Bytes command, boolean isCopy, boolean isRehearsed) implements FeedRequest {
+    record Write(ClusterId cluster, Bytes command, boolean isCopy, boolean isRehearsed, long checkedRevision)
+            implements
+                FeedRequest {
+
+        public static final long NOT_CHECKED = -1;
 
         /** Follows each name in front of the author: the application of a holder, and the node-id of a follower. */
         public static final char NAME_END = '/';
@@ -35,6 +41,10 @@ public sealed interface FeedRequest {
 
         public Write(ClusterId cluster, Bytes command, boolean isCopy) {
             this(cluster, command, isCopy, false);
+        }
+
+        public Write(ClusterId cluster, Bytes command, boolean isCopy, boolean isRehearsed) {
+            this(cluster, command, isCopy, isRehearsed, NOT_CHECKED);
         }
     }
 

@@ -25,7 +25,7 @@ import io.quarkiverse.raftconfig.properties.name.ParsedName;
  * @param values prefixes without a profile. Any change below them counts
  * @param names prefixes without a profile. Only a property that appears or disappears below them counts
  * @param otherForms of the lists and maps that the write puts: stored names, or their beginnings up to a dot or an opening
- *        bracket. Only a new value counts
+ *        bracket. Only a new value or a new plan counts
  */
 public record CheckInputs(long revision, List<String> profiles, List<String> values, List<String> names,
         List<String> otherForms) {
@@ -97,35 +97,57 @@ public record CheckInputs(long revision, List<String> profiles, List<String> val
     /** Nearly every write has other forms, so this does not search the history, and uses loops. */
     private boolean hasOtherFormAppeared(Transaction write, PublishedState state, Collection<Command> pending) {
         for (String form : otherForms) {
-            if (revision < state.revision() && isNewIn(state, form, write)) {
-                return true;
-            }
             for (Command command : pending) {
                 if (mayPut(command, form, write)) {
                     return true;
                 }
             }
         }
-        return false;
+        return newOtherForm(write, state) != null;
     }
 
-    private boolean isNewIn(PublishedState state, String form, Transaction write) {
+    /** A property or a plan of the {@link #otherForms} that was stored after {@link #revision}; null if there is none. */
+    public @Nullable Property newOtherForm(Transaction write, PublishedState state) {
+        if (otherForms.isEmpty() || revision >= state.revision()) {
+            return null;
+        }
+        List<Property> plans = Plans.storedAfter(revision, state);
+        for (String form : otherForms) {
+            Property property = newIn(state, form, write);
+            if (property != null) {
+                return property;
+            }
+            for (Property plan : plans) {
+                if (isLeftBeside(write, plan.name(), form)) {
+                    return plan;
+                }
+            }
+        }
+        return null;
+    }
+
+    private @Nullable Property newIn(PublishedState state, String form, Transaction write) {
         String first = state.properties().ceilingKey(form);
-        return first != null && isOfForm(first, form)
-                && state.properties().tailMap(form, true).values().stream().takeWhile(it -> isOfForm(it.name(), form))
-                        .anyMatch(it -> it.revision() > revision && !changes(write, it.name()));
+        return first == null || !isOfForm(first, form) ? null
+                : state.properties().tailMap(form, true).values().stream().takeWhile(it -> isOfForm(it.name(), form))
+                        .filter(it -> it.revision() > revision && !changes(write, it.name())).findFirst().orElse(null);
     }
 
     private static boolean mayPut(Command earlier, String form, Transaction write) {
         if (earlier instanceof Transaction transaction) {
             for (Change change : transaction.allChanges()) {
-                if (change.value() != null && isOfForm(change.name(), form) && !changes(write, change.name())) {
+                if (change.value() != null && isLeftBeside(write, change.name(), form)) {
                     return true;
                 }
             }
         }
         return earlier instanceof Rollback rollback
                 && (form.startsWith(rollback.prefix()) || rollback.prefix().startsWith(form));
+    }
+
+    /** A plan counts as its property, because it can give that a value later. */
+    private static boolean isLeftBeside(Transaction write, String stored, String form) {
+        return isOfForm(Plans.nameOf(stored), form) && !changes(write, stored);
     }
 
     private static boolean isOfForm(String name, String form) {

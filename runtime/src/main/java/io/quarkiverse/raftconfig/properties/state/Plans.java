@@ -308,6 +308,11 @@ public final class Plans {
         return stored(state.properties()).map(Plan::of).filter(Objects::nonNull);
     }
 
+    /** The records of the plans that were made after {@code revision}. */
+    public static List<Property> storedAfter(long revision, PublishedState state) {
+        return Plan.mayBeIn(state) ? stored(state.properties()).filter(it -> it.revision() > revision).toList() : List.of();
+    }
+
     private static Stream<Property> stored(NavigableMap<String, Property> properties) {
         return ConfigTable.belowAny(Plan.PREFIXES, properties).stream();
     }

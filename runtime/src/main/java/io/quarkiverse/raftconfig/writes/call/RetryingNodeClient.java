@@ -6,9 +6,10 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+
+import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.LimitExceeded;
 import io.quarkiverse.raftconfig.NoLeader;
@@ -20,6 +21,7 @@ import io.quarkiverse.raftconfig.cluster.ports.RequestFailedException;
 import io.quarkiverse.raftconfig.fleet.Fleet;
 import io.quarkiverse.raftconfig.fleet.checks.model.CheckRequest;
 import io.quarkiverse.raftconfig.fleet.checks.model.CombinedCheckResults;
+import io.quarkiverse.raftconfig.fleet.followers.FeedRequest;
 import io.quarkiverse.raftconfig.fleet.followers.host.FollowerNode;
 import io.quarkiverse.raftconfig.properties.command.Command;
 import io.quarkiverse.raftconfig.properties.command.Outcome;
@@ -88,12 +90,12 @@ public final class RetryingNodeClient {
                         : node.awaitRevision(options.minRevision(), deadline.leftMillis(), deadline.onHungDisk())));
     }
 
-    /** A linearizable read. On a follower, a member also checks {@code write}: see {@link FollowerNode#readForDryRun}. */
-    public CompletableFuture<PublishedState> readingForDryRun(StampedCommand write, boolean isRehearsed, Deadline deadline,
-            Consumer<CombinedCheckResults> checkResults) {
-        return withApiFailure(node instanceof FollowerNode follower
-                ? follower.readForDryRun(write, isRehearsed, deadline.leftMillis(), checkResults)
-                : node.readLinearizable(deadline.leftMillis(), deadline.onHungDisk()));
+    /** Lets a member check {@code write}, and returns what the applications say: see {@link FollowerNode#readForDryRun}. */
+    public static CompletableFuture<CombinedCheckResults> checkingOnMember(FollowerNode follower, StampedCommand write,
+            boolean isRehearsed, Deadline deadline) {
+        CompletableFuture<CombinedCheckResults> checkResults = new CompletableFuture<>();
+        return withApiFailure(follower.readForDryRun(write, isRehearsed, deadline.leftMillis(), checkResults::complete))
+                .thenCompose(_ -> checkResults);
     }
 
     /**
@@ -117,56 +119,65 @@ public final class RetryingNodeClient {
     }
 
     /**
-     * Sends {@code command} to the leader, and returns any outcome. If no time is left, sends nothing and fails with
-     * {@link NoLeader}.
+     * How a write was checked.
      *
-     * @param checkResults on a follower, gets those of the applications that the member has asked
+     * @param inputs as in {@link Node#propose(Command, CheckInputs, long, OnHungDisk)}
+     * @param isRehearsed on a follower, whether the member is to have the applications rehearse the write
+     * @param revision on a follower, as {@link FeedRequest.Write#checkedRevision}
      */
-    public CompletableFuture<Outcome> proposing(Command command, Deadline deadline,
-            Consumer<CombinedCheckResults> checkResults) {
-        return proposing(command, CheckInputs.NONE, false, deadline, checkResults);
+    public record Checks(CheckInputs inputs, boolean isRehearsed, long revision) {
+
+        static final Checks NONE = new Checks(CheckInputs.NONE, false, FeedRequest.Write.NOT_CHECKED);
     }
 
-    private CompletableFuture<Outcome> proposing(Command command, CheckInputs inputs, boolean isRehearsed, Deadline deadline,
-            Consumer<CombinedCheckResults> checkResults) {
+    /** @param checkResults of the applications that the member has asked for this follower; null on a member */
+    public record Answer(Outcome outcome, @Nullable CombinedCheckResults checkResults) {
+    }
+
+    /**
+     * Sends {@code command} to the leader, and returns any outcome. If no time is left, sends nothing and fails with
+     * {@link NoLeader}.
+     */
+    public CompletableFuture<Outcome> proposing(Command command, Deadline deadline) {
+        return proposing(command, Checks.NONE, deadline).thenApply(Answer::outcome);
+    }
+
+    private CompletableFuture<Answer> proposing(Command command, Checks checks, Deadline deadline) {
         if (deadline.isOver()) {
             return CompletableFuture.failedFuture(new NoLeader("the timeout expired before the write was sent to a leader"));
+        } else if (node instanceof FollowerNode follower) {
+            CompletableFuture<CombinedCheckResults> checkResults = new CompletableFuture<>();
+            return withApiFailure(follower.propose(command, checks.isRehearsed(), checks.revision(), deadline.leftMillis(),
+                    checkResults::complete)).thenApply(outcome -> new Answer(outcome, checkResults.resultNow()));
         }
-        return withApiFailure(node instanceof FollowerNode follower
-                ? follower.propose(command, isRehearsed, deadline.leftMillis(), checkResults)
-                : node.propose(command, inputs, deadline.leftMillis(), deadline.onHungDisk()));
+        return withApiFailure(node.propose(command, checks.inputs(), deadline.leftMillis(), deadline.onHungDisk()))
+                .thenApply(outcome -> new Answer(outcome, null));
+    }
+
+    /** As the other method, for a command that has passed no checks because it changes no value. */
+    public CompletableFuture<Outcome> proposingOnce(StampedCommand write, Deadline deadline) {
+        return proposingOnce(write, Checks.NONE, deadline).thenApply(Answer::outcome);
     }
 
     /**
      * As {@link #proposing}, but the write is applied at most once, even if the leader fails and the node sends it again. A
      * write with an idempotency key needs no session for that.
-     *
-     * @param inputs as in {@link Node#propose(Command, CheckInputs, long, OnHungDisk)}
      */
-    public CompletableFuture<Outcome> proposingOnce(StampedCommand write, CheckInputs inputs, Deadline deadline,
-            Consumer<CombinedCheckResults> checkResults) {
-        return proposingOnce(write, inputs, false, deadline, checkResults);
-    }
-
-    /** @param isRehearsed on a follower, whether the member is to have the applications rehearse the write */
-    public CompletableFuture<Outcome> proposingOnce(StampedCommand write, CheckInputs inputs, boolean isRehearsed,
-            Deadline deadline,
-            Consumer<CombinedCheckResults> checkResults) {
+    public CompletableFuture<Answer> proposingOnce(StampedCommand write, Checks checks, Deadline deadline) {
         if (write.idempotencyKey() != null) {
-            return proposing(write, inputs, isRehearsed, deadline, checkResults);
+            return proposing(write, checks, deadline);
         }
         Executor others = thread.others();
         ClientSessions.Session session = sessions.take();
-        return proposing(session.next(write, node.state().lastApplied()), inputs, isRehearsed, deadline, checkResults)
-                .whenComplete((outcome, failure) -> sessions.giveBack(session))
-                .thenCompose(outcome -> {
+        return proposing(session.next(write, node.state().lastApplied()), checks, deadline)
+                .whenComplete((_, _) -> sessions.giveBack(session))
+                .thenCompose(answer -> {
                     // The write was not applied, because this node was too far behind for its new session: try again. Not on
                     // the loop, where a write has no span.
-                    return outcome instanceof Outcome.Forgotten
+                    return answer.outcome() instanceof Outcome.Forgotten
                             ? CompletableFuture.completedFuture(write)
-                                    .thenComposeAsync(
-                                            again -> proposingOnce(again, inputs, isRehearsed, deadline, checkResults), others)
-                            : CompletableFuture.completedFuture(outcome);
+                                    .thenComposeAsync(again -> proposingOnce(again, checks, deadline), others)
+                            : CompletableFuture.completedFuture(answer);
                 });
     }
 

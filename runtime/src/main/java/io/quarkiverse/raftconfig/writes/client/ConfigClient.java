@@ -35,9 +35,10 @@ import io.quarkiverse.raftconfig.writes.call.CallingThread;
 import io.quarkiverse.raftconfig.writes.call.RetryingNodeClient;
 import io.quarkiverse.raftconfig.writes.model.CompletedWrite;
 import io.quarkiverse.raftconfig.writes.model.ImportDrift;
+import io.quarkiverse.raftconfig.writes.model.TrialBeforeWrite;
 import io.quarkiverse.raftconfig.writes.model.Write;
 import io.quarkiverse.raftconfig.writes.rules.WriteValidator;
-import io.quarkiverse.raftconfig.writes.steps.ResultDelivery;
+import io.quarkiverse.raftconfig.writes.steps.EndedWrite;
 import io.quarkiverse.raftconfig.writes.steps.Writer;
 import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
@@ -127,19 +128,26 @@ public final class ConfigClient {
         return writer;
     }
 
-    /** As {@link Writer#write}. */
+    /** As {@link Writer#write}, for each subscriber. If the subscriber cancels, a trial ends, and any other write continues. */
     public Uni<CompletedWrite> write(Write write) {
-        return writer.write(write, answers);
+        TrialBeforeWrite trial = write.trial();
+        return Uni.createFrom().deferred(() -> {
+            Uni<CompletedWrite> result = Uni.createFrom().completionStage(() -> writer.write(write)).emitOn(answers.get())
+                    .map(EndedWrite::report)
+                    // A cancellation must not keep the write out of the audit log.
+                    .memoize().indefinitely();
+            return trial == null ? result : result.onCancellation().invoke(trial::takeBack);
+        });
     }
 
     /** As {@link Writer#problemsOfOtherApplications}. */
     public Uni<List<CodedViolation>> problemsOfOtherApplications(Write write) {
-        return writer.problemsOfOtherApplications(write);
+        return Uni.createFrom().completionStage(() -> writer.problemsOfOtherApplications(write));
     }
 
     /** As {@link Writer#overridesOfOtherApplications}. */
     public Uni<List<ImportDrift>> overridesOfOtherApplications(Write write) {
-        return writer.overridesOfOtherApplications(write);
+        return Uni.createFrom().completionStage(() -> writer.overridesOfOtherApplications(write));
     }
 
     /**

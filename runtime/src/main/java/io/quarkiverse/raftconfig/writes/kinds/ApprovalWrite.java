@@ -51,7 +51,7 @@ public final class ApprovalWrite extends TransactionWrite {
         ClientVisibleState state = context.visible();
         Proposal proposal = state.proposal(proposalRevision);
         if (proposal == null || !state.holds(proposal)) {
-            throw new RevisionMismatch(proposal == null ? Outcome.WHOLE_STATE : proposal.names().get(0), state.revision());
+            throw new RevisionMismatch(proposal == null ? Outcome.WHOLE_STATE : proposal.names().getFirst(), state.revision());
         }
         Cause intent = state.operationOf(proposal).approved(proposal.by());
         String retired = proposal.retires();

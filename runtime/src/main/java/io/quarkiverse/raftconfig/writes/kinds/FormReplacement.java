@@ -110,25 +110,36 @@ public final class FormReplacement {
      * Makes the leader send {@code command} back if another write puts the other form of one of its lists or maps first.
      */
     public static CheckInputs inputs(Write write, StampedCommand command, CollectionForms forms) {
-        if (!keepsOneForm(write) || !(command instanceof Transaction sent)
-                || sent.expectedRevision() != Transaction.ANY_REVISION) {
+        // The writes that make a plan have kept the other form away.
+        if (write.origin() == Write.Origin.LEADER || !(command instanceof Transaction sent)) {
             return CheckInputs.NONE;
         }
         Set<String> others = new LinkedHashSet<>();
-        for (Change change : write.changes()) {
-            if (change.value() != null) {
-                others.addAll(forms.otherFormsOf(change.name(), change.value()));
+        for (Change change : write.concerned()) {
+            if (change.value() == null) {
+                continue;
             }
+            List<String> ofChange = forms.otherFormsOf(change.name(), change.value());
+            if (sent.expectedRevision() != Transaction.ANY_REVISION) {
+                // The condition covers the names below its prefix. The wholes above it are the same for all changes.
+                return CheckInputs.ofOtherForms(ofChange.stream().filter(it -> !it.startsWith(sent.expectedPrefix())).toList());
+            }
+            others.addAll(ofChange);
         }
         return CheckInputs.ofOtherForms(List.copyOf(others));
     }
 
-    /** A stored property that {@code write} would leave beside the other form of its list or map; null if there is none. */
-    public static @Nullable Property leftBehind(Write write, WriteContext context) {
-        Transaction sent = write.transaction();
-        return !keepsOneForm(write) ? null
-                : Stream.of(sent.changes(), sent.otherwise()).flatMap(branch -> leftBehind(branch, context)).findFirst()
+    /**
+     * A stored property or plan that {@code command} would leave beside the other form of its list or map; null if there is
+     * none. An undo and a rollback may leave one on purpose, so for them only one counts that is newer than {@code inputs}.
+     */
+    public static @Nullable Property inTheWay(Write write, StampedCommand command, CheckInputs inputs, WriteContext context) {
+        Transaction meant = write.transaction();
+        Property leftBehind = !hasNewValues(write) && !write.is(Write.Option.COMPLETED_BY_FOLLOWER) ? null
+                : Stream.of(meant.changes(), meant.otherwise()).flatMap(branch -> leftBehind(branch, context)).findFirst()
                         .orElse(null);
+        return leftBehind == null && command instanceof Transaction sent ? inputs.newOtherForm(sent, context.stored())
+                : leftBehind;
     }
 
     private static Stream<Property> leftBehind(List<Change> branch, WriteContext context) {
@@ -139,11 +150,6 @@ public final class FormReplacement {
                         context.forms().wholesOf(name, stored::containsKey).stream()
                                 .flatMap(whole -> Stream.ofNullable(stored.get(whole)))))
                 .filter(it -> !written.contains(it.name()));
-    }
-
-    /** A follower completes the writes for which it asks for a rehearsal. The previous release does neither. */
-    private static boolean keepsOneForm(Write write) {
-        return hasNewValues(write) || write.is(Write.Option.REHEARSED_FOR_FOLLOWER);
     }
 
     /** A member can't change the command of a follower. An undo and a rollback restore the form that was in use. */

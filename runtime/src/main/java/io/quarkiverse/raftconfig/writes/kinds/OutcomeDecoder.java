@@ -44,7 +44,7 @@ public final class OutcomeDecoder {
 
     private static CompletedWrite ofProposal(Outcome.Applied applied, ClientVisibleState after) {
         List<Property> parts = applied.results().stream().map(Outcome.Result::property).filter(Objects::nonNull).toList();
-        Proposal made = parts.isEmpty() ? after.proposalMadeAt(applied.revision()) : Proposal.in(parts).get(0);
+        Proposal made = parts.isEmpty() ? after.proposalMadeAt(applied.revision()) : Proposal.in(parts).getFirst();
         return CompletedWrite.of(Objects.requireNonNull(made, "a proposal in the history"), applied.repeated());
     }
 
@@ -91,7 +91,7 @@ public final class OutcomeDecoder {
      * @param plan the revision that has planned {@code change}
      * @param now the property before the plan is made
      */
-    private static Outcome.Result planned(Change change, Revision plan, @Nullable Property now) {
+    static Outcome.Result planned(Change change, Revision plan, @Nullable Property now) {
         Property planned = change.value() == null ? null
                 : new Property(change.name(), change.value(), plan.revision(), now == null ? 0 : now.createdRevision(),
                         now == null ? 0 : now.version(), plan.by(), plan.at(), plan.comment());

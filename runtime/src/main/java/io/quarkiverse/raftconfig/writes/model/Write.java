@@ -63,6 +63,8 @@ public record Write(Origin origin, WriteKind kind, Cause intent, Transaction tra
         AFTER_READ,
         /** The follower that has sent it asks for {@link WriteRule#REHEARSED}. Only it knows the choice of its caller. */
         REHEARSED_FOR_FOLLOWER,
+        /** The follower that has sent it has replaced the other forms of its lists and maps, as far as it knows them. */
+        COMPLETED_BY_FOLLOWER,
         /** It has the changes that replace the other forms of its lists and maps. Those of its caller were counted before. */
         COMPLETED,
         /** It is stored as a proposal. Only {@code RequiredApprovals} sets this. */

@@ -35,7 +35,7 @@ public final class WriteErrors {
 
     /** For the compares that a plan or a proposal has added to a write. */
     public static RevisionMismatch compareFailed(Transaction command, Outcome.Applied outcome) {
-        return new RevisionMismatch(RecordKind.propertyOf(command.compares().get(0).name()), outcome.revision());
+        return new RevisionMismatch(RecordKind.propertyOf(command.compares().getFirst().name()), outcome.revision());
     }
 
     public static RejectedWrite keyReused() {

@@ -41,7 +41,7 @@ enum AdminExemption {
         }
     }
 
-    /** The same write, with a comment that says what was left out. It must have passed {@link #check}. */
+    /** The same write, with a comment that says what was left out. Store it only after {@link #check}. */
     Write noted(Write write) {
         return write.with(write.transaction().commented(without + ": " + write.transaction().comment()));
     }

@@ -65,7 +65,7 @@ public record RequiredApprovals(NameRules names) {
             throw WriteErrors.refused("compare", ReasonCode.APPROVAL_WITH_COMPARE.of());
         } else if (trial != null && (trial.leavesOut() || trial.acceptsUnjudged() || !trial.accepted().isEmpty())) {
             throw RejectedWrite.invalid(
-                    trial.leavesOut() ? "leaveOut" : trial.acceptsUnjudged() ? "unjudged" : trial.accepted().get(0).word(),
+                    trial.leavesOut() ? "leaveOut" : trial.acceptsUnjudged() ? "unjudged" : trial.accepted().getFirst().word(),
                     ReasonCode.NOT_POSSIBLE.of("must be sent with the approval, because the trial begins then"));
         }
     }

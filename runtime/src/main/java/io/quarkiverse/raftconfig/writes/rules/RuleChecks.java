@@ -32,56 +32,53 @@ import io.quarkiverse.raftconfig.writes.model.WriteSchedule;
  * @param checkResults of the other applications; only known in {@link WriteRule.Stage#AFTER_CHECK_RESULTS}
  */
 public record RuleChecks(WriteValidator validator, Write write, WriteContext context,
-        CombinedCheckResults checkResults, Observer observer) {
+        CombinedCheckResults checkResults) {
 
     /** A stored plan has four digits for the year. */
     private static final Instant LATEST = Instant.parse("9999-12-31T23:59:59Z");
 
-    /** Gets what the rules find out about a write that they accept. */
-    public interface Observer {
-        /** The application on this node could not make a check. */
-        void partlyChecked(String application);
-
-        /** The beans on this node can be created as long as {@code inputs} stay as they are. */
-        void rehearsed(CheckInputs inputs);
+    /** Throws if the write violates {@code rule}. */
+    public RuleFindings check(WriteRule rule) {
+        return switch (rule) {
+            case TIMES -> require(this::checkTimes);
+            case KEY -> require(this::requireKey);
+            case IF_MATCH -> require(this::requireIfMatch);
+            case IF_MATCH_FOR_SECRETS -> require(() -> SecretOverwriteGuard.check(write, context));
+            case REQUIRED_TRIAL -> require(() -> new RequiredTrials(validator).check(write, context.visible()));
+            case TRIAL_TERMS -> require(() -> new RequiredTrials(validator).checkTerms(write, context.visible()));
+            case APPROVAL -> require(this::checkApproval);
+            case RESERVED_NAMES -> require(this::refuseReservedNames);
+            case PROPOSABLE -> require(() -> RequiredApprovals.checkProposable(write));
+            case SIZE -> require(this::checkSizes);
+            case NAMES -> require(() -> validator.checkNames(write, context));
+            case TYPES -> require(() -> validator.checkTypes(write, context));
+            case NEW_VALUES -> require(() -> validator.checkNewValues(write, context));
+            case PASSWORDS -> require(() -> PasswordRule.check(write, context));
+            case RIGHTS -> require(this::checkRights);
+            case DURABLE -> require(() -> validator.limits().durability().check(write, context));
+            case NEW_SECRETS -> require(() -> new NewSecrets(validator).check(write, context));
+            case CONDITIONS ->
+                require(write.kind().policy() == WritePolicy.IMPORT ? this::checkImportCondition : this::checkConditions);
+            case REVEALABLE -> require(this::checkRevealable);
+            case DRIFT -> require(() -> DriftSearch.check(write, context));
+            case REMOVALS -> require(this::checkRemovals);
+            case PLANNABLE -> require(this::checkPlannable);
+            case NEXT_START -> require(() -> new NextStartRule(validator.values()).check(write, context));
+            case REHEARSED -> rehearse();
+            case OVERRIDES -> require(() -> DriftSearch.checkOverrides(write, checkResults));
+            case KNOWN_NAMES -> require(usage()::checkKnown);
+            case USED_NAMES -> require(usage()::checkUsed);
+            case READABLE_SECRETS -> require(() -> new SecretReaders(context.fleet().knownApplications(), validator)
+                    .check(write, context, checkResults));
+            case CHECKED -> requireChecks();
+            case TRIABLE -> require(usage()::checkTriable);
+        };
     }
 
-    /** Throws if the write violates {@code rule}. */
-    public void check(WriteRule rule) {
-        Runnable check = switch (rule) {
-            case TIMES -> this::checkTimes;
-            case KEY -> this::requireKey;
-            case IF_MATCH -> this::requireIfMatch;
-            case IF_MATCH_FOR_SECRETS -> () -> SecretOverwriteGuard.check(write, context);
-            case REQUIRED_TRIAL -> () -> new RequiredTrials(validator).check(write, context.visible());
-            case TRIAL_TERMS -> () -> new RequiredTrials(validator).checkTerms(write, context.visible());
-            case APPROVAL -> this::checkApproval;
-            case RESERVED_NAMES -> this::refuseReservedNames;
-            case PROPOSABLE -> () -> RequiredApprovals.checkProposable(write);
-            case SIZE -> this::checkSizes;
-            case NAMES -> () -> validator.checkNames(write, context);
-            case TYPES -> () -> validator.checkTypes(write, context);
-            case NEW_VALUES -> () -> validator.checkNewValues(write, context);
-            case PASSWORDS -> () -> PasswordRule.check(write, context);
-            case RIGHTS -> this::checkRights;
-            case DURABLE -> () -> validator.limits().durability().check(write, context);
-            case NEW_SECRETS -> () -> new NewSecrets(validator).check(write, context);
-            case CONDITIONS -> write.kind().policy() == WritePolicy.IMPORT ? this::checkImportCondition : this::checkConditions;
-            case REVEALABLE -> this::checkRevealable;
-            case DRIFT -> () -> DriftSearch.check(write, context);
-            case REMOVALS -> this::checkRemovals;
-            case PLANNABLE -> this::checkPlannable;
-            case NEXT_START -> () -> new NextStartRule(validator.values()).check(write, context);
-            case REHEARSED -> this::rehearse;
-            case OVERRIDES -> () -> DriftSearch.checkOverrides(write, checkResults);
-            case KNOWN_NAMES -> usage()::checkKnown;
-            case USED_NAMES -> usage()::checkUsed;
-            case READABLE_SECRETS ->
-                () -> new SecretReaders(context.fleet().knownApplications(), validator).check(write, context, checkResults);
-            case CHECKED -> this::requireChecks;
-            case TRIABLE -> usage()::checkTriable;
-        };
+    /** For a rule that only rejects. */
+    private static RuleFindings require(Runnable check) {
         check.run();
+        return RuleFindings.NONE;
     }
 
     /** Whether a state that lags behind is not good enough to check {@code rule}. */
@@ -133,34 +130,32 @@ public record RuleChecks(WriteValidator validator, Write write, WriteContext con
         }
     }
 
-    private void rehearse() {
+    private RuleFindings rehearse() {
         Rehearser.Findings findings = new RehearsalRule(validator.values()).rehearse(write, context);
         WriteErrors.refuse(findings.brokenBeans());
-        observer.rehearsed(findings.inputs());
-        if (!findings.problems().isEmpty()) {
-            countAsPartlyChecked();
-        }
+        return new RuleFindings(findings.problems().isEmpty() ? List.of() : partlyChecked(), findings.inputs());
     }
 
-    private void requireChecks() {
+    private RuleFindings requireChecks() {
         usage().requireChecks();
         // For the write of a follower, the application on this node is asked like any other.
         if (write.origin() != Write.Origin.FOLLOWER && validator.values().skipsChecksOf(write.changes())
                 && write.requires(WriteRule.NEXT_START) && !write.goesBack()) {
-            countAsPartlyChecked();
+            return new RuleFindings(partlyChecked(), CheckInputs.NONE);
         }
+        return RuleFindings.NONE;
     }
 
     /** A missing check counts like that of another application. For a follower, the member asks the application again. */
-    private void countAsPartlyChecked() {
+    private List<String> partlyChecked() {
         if (context.node().isFollower()) {
-            return;
+            return List.of();
         }
         String application = PropertyName.printable(context.fleet().knownApplications().ownBuild().application());
         if (usage().rejectsUnchecked() && !usage().hasSecrets()) {
             throw RejectedWrite.unchecked(List.of(application), ReasonCode.UNCHECKED.of(application));
         }
-        observer.partlyChecked(application);
+        return List.of(application);
     }
 
     private UsageRules usage() {

@@ -16,32 +16,20 @@ import io.quarkiverse.raftconfig.properties.state.PublishedState;
 import io.quarkiverse.raftconfig.properties.state.StoreCapacity;
 import io.quarkiverse.raftconfig.rejection.RejectedWrite;
 import io.quarkiverse.raftconfig.writes.call.RetryingNodeClient;
-import io.quarkiverse.raftconfig.writes.kinds.RestoreWrite;
 import io.quarkiverse.raftconfig.writes.model.CompletedWrite;
 import io.quarkiverse.raftconfig.writes.model.Write;
-import io.quarkiverse.raftconfig.writes.model.WriteContext;
 import io.quarkiverse.raftconfig.writes.rules.WriteValidator;
-import io.quarkiverse.raftconfig.writes.steps.WriteStep.Pipeline;
 
 /** Sends a backup that has passed its rules to an empty cluster, in parts. It is restored completely or not at all. */
 public record BackupRestorer(RetryingNodeClient nodeClient, WriteValidator validator) {
-    /** Ends a {@link RestoreWrite}, which is too large for one command. */
-    CompletableFuture<CompletedWrite> restoreInParts(PendingWrite pending, WriteContext context,
-            Pipeline<CompletedWrite> next) {
-        return pending.write.kind() instanceof RestoreWrite restore ? restore(restore.backup(), pending, context.stored())
-                : next.run(pending, context);
-    }
-
-    /**
-     * @param state the current one
-     * @return only the last part can fail with {@link OutcomeUnknown}: nothing is restored before it
-     */
-    private CompletableFuture<CompletedWrite> restore(Backup backup, PendingWrite pending, PublishedState state) {
-        List<RestorePart> parts = partsOf(backup, restored -> UUID.randomUUID().toString(), state,
+    /** Only the last part can fail with {@link OutcomeUnknown}: nothing is restored before it. */
+    CompletableFuture<Attempt> restore(Backup backup, CheckedWrite checked) {
+        List<RestorePart> parts = partsOf(backup, _ -> UUID.randomUUID().toString(), checked.context().stored(),
                 validator.limits().store());
-        return pending.write.is(Write.Option.DRY_RUN)
+        CompletableFuture<CompletedWrite> restored = checked.write().is(Write.Option.DRY_RUN)
                 ? CompletableFuture.completedFuture(CompletedWrite.of(new Outcome.Restored(backup.revision())))
-                : put(parts, 0, pending);
+                : put(parts, 0, checked.call());
+        return restored.thenApply(result -> EndedWrite.Succeeded.of(checked, result, null));
     }
 
     /**
@@ -56,7 +44,7 @@ public record BackupRestorer(RetryingNodeClient nodeClient, WriteValidator valid
         requireEmpty(state);
         Backup restored = backup.with(backup.state().formerClusters().with(backup.clusterId()));
         List<RestorePart> parts = restored.parts(id.apply(restored));
-        String full = new StoreCapacity(limits).refusal(parts.get(0), state);
+        String full = new StoreCapacity(limits).refusal(parts.getFirst(), state);
         if (full != null) {
             throw new LimitExceeded(LimitExceeded.Kind.STORE_FULL, full);
         }
@@ -71,9 +59,9 @@ public record BackupRestorer(RetryingNodeClient nodeClient, WriteValidator valid
     }
 
     /** Sends the part with this number and those after it. */
-    private CompletableFuture<CompletedWrite> put(List<RestorePart> parts, int number, PendingWrite pending) {
+    private CompletableFuture<CompletedWrite> put(List<RestorePart> parts, int number, WriteCall call) {
         boolean last = number == parts.size() - 1;
-        return nodeClient.proposing(parts.get(number), pending.deadline, pending::setCheckResults).exceptionally(failure -> {
+        return nodeClient.proposing(parts.get(number), call.deadline()).exceptionally(failure -> {
             RuntimeException cause = RetryingNodeClient.apiException(failure);
             throw last || !(cause instanceof OutcomeUnknown) ? cause
                     : new NoLeader(cause.getMessage() + "; nothing was restored, because not all parts were sent");
@@ -86,8 +74,8 @@ public record BackupRestorer(RetryingNodeClient nodeClient, WriteValidator valid
             } else if (last) {
                 throw new IllegalStateException("the last part of a restore was answered with " + outcome);
             }
-            return put(parts, number + 1, pending);
-        }, pending.others);
+            return put(parts, number + 1, call);
+        }, call.others());
     }
 
     private static String text(Outcome.NotRestored.Reason reason) {

@@ -31,7 +31,6 @@ import io.quarkiverse.raftconfig.writes.model.WriteContext;
 import io.quarkiverse.raftconfig.writes.rules.RehearsalRule;
 import io.quarkiverse.raftconfig.writes.rules.Rehearser;
 import io.quarkiverse.raftconfig.writes.rules.WriteValidator;
-import io.quarkiverse.raftconfig.writes.steps.WriteStep.Pipeline;
 
 /**
  * Lets one instance connect to its database with a new login, just before the write is sent. A database locks a user after a
@@ -63,35 +62,32 @@ final class LoginTrial {
     }
 
     /** Rejects the write if a database refuses its new login. */
-    <R> CompletableFuture<R> tryFirst(PendingWrite pending, WriteContext context, Pipeline<R> next) {
-        return tryFirst(pending.write.transaction().idempotencyKey(), pending, context, next);
+    CompletableFuture<CheckedWrite> tryLogins(CheckedWrite checked) {
+        return tryLogins(checked, checked.write().transaction().idempotencyKey());
     }
 
     /** @param key the same for each retry of the write; null if a retry can't be recognized */
-    <R> CompletableFuture<R> tryFirst(@Nullable String key, PendingWrite pending, WriteContext context, Pipeline<R> next) {
-        List<Reader> readers = readers(pending, context);
+    CompletableFuture<CheckedWrite> tryLogins(CheckedWrite checked, @Nullable String key) {
+        List<Reader> readers = readers(checked);
         if (readers.isEmpty()) {
-            return next.run(pending, context);
+            return CompletableFuture.completedFuture(checked);
         }
-        CompletableFuture<List<CodedViolation>> problems = pending.notRehearsed != null
-                ? CompletableFuture.completedFuture(pending.notRehearsed)
-                : once(key, pending.write, () -> tryAll(readers, pending, context));
-        return problems.thenComposeAsync(found -> {
-            conclude(pending, found);
-            return next.run(pending, context);
-        }, pending.others);
+        List<CodedViolation> ofEarlierAttempt = checked.call().notRehearsed();
+        CompletableFuture<List<CodedViolation>> problems = ofEarlierAttempt != null
+                ? CompletableFuture.completedFuture(ofEarlierAttempt)
+                : once(key, checked.write(), () -> tryAll(readers, checked));
+        return problems.thenApplyAsync(found -> conclude(checked, found), checked.call().others());
     }
 
     /** For a write that a follower has sent before: the first member may have tried its login. */
-    <R> CompletableFuture<R> skipForCopy(PendingWrite pending, WriteContext context, Pipeline<R> next) {
-        conclude(pending, readers(pending, context).stream()
-                .map(it -> notTried(it, "the write was sent again after a lost connection")).toList());
-        return next.run(pending, context);
+    CheckedWrite skipForCopy(CheckedWrite checked) {
+        return conclude(checked,
+                readers(checked).stream().map(it -> notTried(it, "the write was sent again after a lost connection")).toList());
     }
 
     /** One application for each login. A follower leaves that to the member, which also asks the follower's application. */
-    private List<Reader> readers(PendingWrite pending, WriteContext context) {
-        Write write = pending.write;
+    private List<Reader> readers(CheckedWrite checked) {
+        Write write = checked.write();
         if (write.isOnlyChecked() || nodeClient.node().isFollower() || !RehearsalRule.appliesTo(write)) {
             return List.of();
         }
@@ -101,7 +97,7 @@ final class LoginTrial {
             all.add(new Reader(nodeClient.fleet().knownApplications().ownBuild(), own.namesReadAmong(write.changes()).stream()
                     .filter(it -> !validator.values().isOfAnotherApplication(it)).toList(), true));
         }
-        var byBuild = pending.checkResults.byBuild();
+        var byBuild = checked.checkResults().byBuild();
         if (byBuild != null) {
             byBuild.forEach((build, checkResult) -> {
                 if (!checkResult.logins().isEmpty()) {
@@ -109,7 +105,7 @@ final class LoginTrial {
                 }
             });
         }
-        if (all.isEmpty() || RehearsalRule.changesMade(write, context).isEmpty()) {
+        if (all.isEmpty() || RehearsalRule.changesMade(write, checked.context()).isEmpty()) {
             return List.of();
         }
         Set<String> covered = new HashSet<>();
@@ -125,15 +121,15 @@ final class LoginTrial {
     }
 
     /** One after the other, and none after a refusal. */
-    private CompletableFuture<List<CodedViolation>> tryAll(List<Reader> readers, PendingWrite pending, WriteContext context) {
-        long timeoutMillis = Math.max(1, pending.deadline.leftMillis() / 2 / readers.size());
+    private CompletableFuture<List<CodedViolation>> tryAll(List<Reader> readers, CheckedWrite checked) {
+        long timeoutMillis = Math.max(1, checked.call().deadline().leftMillis() / 2 / readers.size());
         CompletableFuture<List<CodedViolation>> problems = CompletableFuture.completedFuture(List.of());
         for (Reader reader : readers) {
             problems = problems.thenComposeAsync(earlier -> earlier.stream().anyMatch(LoginTrial::isRefusal)
                     ? CompletableFuture.completedFuture(earlier)
-                    : ask(reader, pending.write, context, timeoutMillis)
+                    : ask(reader, checked.write(), checked.context(), timeoutMillis)
                             .thenApply(found -> Stream.concat(earlier.stream(), found.stream()).toList()),
-                    pending.others);
+                    checked.call().others());
         }
         return problems;
     }
@@ -167,18 +163,18 @@ final class LoginTrial {
         return problem.reason().is(ReasonCode.LOGIN_REFUSED);
     }
 
-    private static void conclude(PendingWrite pending, List<CodedViolation> problems) {
+    private static CheckedWrite conclude(CheckedWrite checked, List<CodedViolation> problems) {
         if (problems.stream().anyMatch(LoginTrial::isRefusal)) {
             // A follower may be compromised, so it does not learn what the application connects to.
-            boolean hidesDetails = pending.write.origin() == Write.Origin.FOLLOWER;
+            boolean hidesDetails = checked.write().origin() == Write.Origin.FOLLOWER;
             throw RejectedWrite.refused(problems.stream().filter(LoginTrial::isRefusal)
                     .map(it -> hidesDetails ? ReasonCode.LOGIN_REFUSED.of("a database refuses").at(it.name()) : it).toList());
-        } else if (pending.notRehearsed == null) {
+        } else if (checked.call().notRehearsed() == null) {
             problems.forEach(it -> RaftConfigLog.LOG.loginNotTried(it.sentence()));
         }
-        pending.notRehearsed = problems;
-        pending.setCheckResults(pending.checkResults.alsoPartlyChecked(
-                problems.stream().map(it -> String.valueOf(it.reason().arguments().get(ContextArguments.APPLICATION)))
-                        .toList()));
+        List<String> applications = problems.stream()
+                .map(it -> String.valueOf(it.reason().arguments().get(ContextArguments.APPLICATION))).toList();
+        return checked.with(checked.call().afterLoginTrial(problems))
+                .with(checked.checkResults().alsoPartlyChecked(applications));
     }
 }

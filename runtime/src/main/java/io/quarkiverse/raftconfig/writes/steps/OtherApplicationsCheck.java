@@ -24,8 +24,6 @@ import io.quarkiverse.raftconfig.writes.model.WriteRule;
 import io.quarkiverse.raftconfig.writes.rules.NextStartRule;
 import io.quarkiverse.raftconfig.writes.rules.UsageRules;
 import io.quarkiverse.raftconfig.writes.rules.WriteValidator;
-import io.quarkiverse.raftconfig.writes.steps.WriteStep.Pipeline;
-import io.smallrye.mutiny.Uni;
 
 /**
  * Asks the other applications of the cluster whether they can use the new values, and could still start
@@ -34,32 +32,23 @@ import io.smallrye.mutiny.Uni;
 record OtherApplicationsCheck(RetryingNodeClient nodeClient, WriteValidator validator, RuleStages rules) {
 
     /** Asks them, and checks the rules that need their check results. */
-    <R> CompletableFuture<R> ask(PendingWrite pending, WriteContext context, Pipeline<R> next) {
-        Write write = pending.write.kind().checkedAs(pending.write, context);
+    CompletableFuture<CheckedWrite> ask(CheckedWrite checked) {
+        WriteContext context = checked.context();
+        Write write = checked.write().kind().checkedAs(checked.write(), context);
         if (write == null || write.kind().policy().topic() == null) {
-            return next.run(pending, context);
+            return CompletableFuture.completedFuture(checked);
         }
-        return checkResults(write, context, pending.deadline).thenAccept(checkResults -> {
-            pending.setCheckResults(checkResults);
-            rules.check(pending, context, WriteRule.Stage.AFTER_CHECK_RESULTS);
-        }).thenAcceptBoth(startProblems(write, context, pending.deadline), (accepted, start) -> {
-            pending.startProblems = start.violations();
-            pending.setCheckResults(pending.checkResults.withGapsOf(start));
-        }).thenCompose(asked -> next.run(pending, context));
+        Deadline deadline = checked.call().deadline();
+        return checkResults(write, context, deadline).thenApply(answers -> rules.checkAnswers(checked.with(answers), context))
+                .thenCombine(startProblems(write, context, deadline), CheckedWrite::withStartProblems);
     }
 
-    /** Asks only whether they could still start, after another write has come first. */
-    CompletableFuture<CombinedCheckResults> askAgain(PendingWrite pending, WriteContext context) {
-        Write write = pending.write.kind().checkedAs(pending.write, context);
-        if (write == null || pending.checkResults.inputs().isEmpty()) {
-            return CompletableFuture.completedFuture(CombinedCheckResults.NOT_ASKED);
-        }
-        return checkResults(write, () -> CheckRequests.of(write, context, context.secrets(write)::isSecret), pending.deadline)
-                .thenApply(again -> {
-                    pending.setCheckResults(pending.checkResults.withGapsOf(again));
-                    rules.check(pending, context, WriteRule.Stage.AFTER_CHECK_RESULTS);
-                    return again;
-                });
+    /** Asks again after another write has come first, if their checks have relied on stored values. */
+    CompletableFuture<CombinedCheckResults> askAgain(CheckedWrite checked, WriteContext later) {
+        Write write = checked.write().kind().checkedAs(checked.write(), later);
+        return write == null || checked.checkResults().inputs().isEmpty()
+                ? CompletableFuture.completedFuture(CombinedCheckResults.NOT_ASKED)
+                : checkResults(write, later, checked.call().deadline());
     }
 
     /**
@@ -78,32 +67,27 @@ record OtherApplicationsCheck(RetryingNodeClient nodeClient, WriteValidator vali
     }
 
     /** What the other applications and {@link WriteRule#KNOWN_NAMES} would reject. */
-    Uni<List<CodedViolation>> problems(Write write, WriteContext context) {
-        return Uni.createFrom()
-                .completionStage(
-                        () -> checkResults(write.with(Write.Option.DRY_RUN), context,
-                                nodeClient.deadline(write.timeout()).with(write.onHungDisk())))
-                .invoke(checkResults -> new UsageRules(validator, write, context, checkResults).checkKnown())
-                .replaceWith(List.<CodedViolation> of())
-                .onFailure(failure -> RejectedWrite.is(failure, RejectedWrite.Reason.REFUSED))
-                .recoverWithItem(RejectedWrite::refusalsIn);
+    CompletableFuture<List<CodedViolation>> problems(Write write, WriteContext context) {
+        Deadline deadline = nodeClient.deadline(write.timeout()).with(write.onHungDisk());
+        return CompletableFuture.completedFuture(write.with(Write.Option.DRY_RUN))
+                .thenCompose(dryRun -> checkResults(dryRun, context, deadline))
+                .thenAccept(checkResults -> new UsageRules(validator, write, context, checkResults).checkKnown())
+                .thenApply(_ -> List.<CodedViolation> of())
+                .exceptionallyCompose(failure -> RejectedWrite.is(failure.getCause(), RejectedWrite.Reason.REFUSED)
+                        ? CompletableFuture.completedFuture(RejectedWrite.refusalsIn(failure.getCause()))
+                        : CompletableFuture.failedFuture(failure));
     }
 
     /** What {@link WriteRule#OVERRIDES} would find. It leaves at least half of the time to the write itself. */
-    Uni<List<ImportDrift>> overrides(Write write, WriteContext context) {
-        return Uni.createFrom()
-                .completionStage(() -> nodeClient.askingOthers(
-                        () -> CheckRequests.ofUsage(write, context, context.secrets(write)::isSecret), false, true,
-                        nodeClient.deadline(write.timeout().dividedBy(2))))
-                .map(checkResults -> ImportDrift.overridesIn(checkResults, write.transaction().changes()));
+    CompletableFuture<List<ImportDrift>> overrides(Write write, WriteContext context) {
+        return nodeClient
+                .askingOthers(() -> CheckRequests.ofUsage(write, context, context.secrets(write)::isSecret), false, true,
+                        nodeClient.deadline(write.timeout().dividedBy(2)))
+                .thenApply(checkResults -> ImportDrift.overridesIn(checkResults, write.transaction().changes()));
     }
 
     private CompletableFuture<CombinedCheckResults> checkResults(Write write, WriteContext context, Deadline deadline) {
-        return checkResults(write, () -> CheckRequests.of(write, context, context.secrets(write)::isSecret), deadline);
-    }
-
-    private CompletableFuture<CombinedCheckResults> checkResults(Write write, Supplier<CheckRequest> request,
-            Deadline deadline) {
+        Supplier<CheckRequest> request = () -> CheckRequests.of(write, context, context.secrets(write)::isSecret);
         Supplier<CompletableFuture<CombinedCheckResults>> ask = () -> nodeClient.askingOthers(request,
                 write.origin() == Write.Origin.FOLLOWER, write.isOnlyChecked(), deadline);
         Leadership before = nodeClient.node().status().leadership();

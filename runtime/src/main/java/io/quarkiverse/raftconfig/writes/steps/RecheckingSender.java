@@ -1,12 +1,11 @@
 package io.quarkiverse.raftconfig.writes.steps;
 
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 
 import io.quarkiverse.raftconfig.LimitExceeded;
 import io.quarkiverse.raftconfig.NoLeader;
 import io.quarkiverse.raftconfig.Property;
-import io.quarkiverse.raftconfig.ReadOptions;
-import io.quarkiverse.raftconfig.RevisionMismatch;
 import io.quarkiverse.raftconfig.cluster.ports.RequestFailedException;
 import io.quarkiverse.raftconfig.cluster.ports.RequestFailure;
 import io.quarkiverse.raftconfig.fleet.checks.model.CombinedCheckResults;
@@ -29,53 +28,70 @@ import io.quarkiverse.raftconfig.writes.rules.RehearsalRule;
 record RecheckingSender(RetryingNodeClient nodeClient, WriteContextReader reader, OtherApplicationsCheck applications,
         RuleStages rules) {
 
-    /**
-     * @param context against which the write was checked
-     * @return fails with {@link RevisionMismatch} only if the command was not appended, and would now leave a list or map in
-     *         both forms
-     */
-    CompletableFuture<Outcome> send(PendingWrite pending, StampedCommand command, WriteContext context) {
+    /** What became of a command. */
+    sealed interface Sent {
+    }
+
+    /** @param checked with what the last checks have found */
+    record Answered(CheckedWrite checked, Outcome outcome) implements Sent {
+    }
+
+    /** The command was not appended, because it would now leave a list or map in both forms. */
+    record MetOtherForm(Property other) implements Sent {
+    }
+
+    CompletableFuture<Sent> send(CheckedWrite checked, StampedCommand command) {
         // A proposal changes no property, and its approval is checked again.
-        return pending.write.is(Write.Option.PROPOSED) ? propose(pending, command, CheckInputs.NONE)
-                : send(pending, command, inputs(pending, command, context, pending.checkResults));
+        CheckInputs inputs = checked.write().is(Write.Option.PROPOSED) ? CheckInputs.NONE
+                : inputs(checked, command, checked.context(), checked.checkResults());
+        return send(checked, command, inputs);
     }
 
-    private CompletableFuture<Outcome> send(PendingWrite pending, StampedCommand command, CheckInputs inputs) {
-        return propose(pending, command, inputs).exceptionallyCompose(failure -> {
-            if (RequestFailedException.is(failure, RequestFailure.CHECKS_OUTDATED)) {
-                // The other write may not be committed yet.
-                return nodeClient.node().afterNextWrite(inputs.revision()).thenCompose(applied -> readAgain(pending))
-                        .thenComposeAsync(context -> checkAgain(pending, command, context), pending.others)
-                        .thenCompose(newInputs -> send(pending, command, newInputs))
-                        .exceptionallyCompose(later -> CompletableFuture.failedFuture(withCause(later, failure)));
-            } else if (!inputs.otherForms().isEmpty() && mayHaveMetOtherForm(failure)) {
-                return readAgain(pending).thenAcceptAsync(context -> requireOneForm(pending, context), pending.others)
-                        .thenCompose(same -> CompletableFuture.failedFuture(failure));
-            }
-            return CompletableFuture.failedFuture(failure);
+    private CompletableFuture<Sent> send(CheckedWrite checked, StampedCommand command, CheckInputs inputs) {
+        RetryingNodeClient.Checks checks = new RetryingNodeClient.Checks(inputs, RehearsalRule.appliesTo(checked.write()),
+                checked.context().whole().revision());
+        return nodeClient.proposingOnce(command, checks, checked.call().deadline())
+                .<Sent> thenApply(answer -> new Answered(
+                        answer.checkResults() == null ? checked : checked.with(answer.checkResults()), answer.outcome()))
+                .exceptionallyCompose(failure -> {
+                    if (RequestFailedException.is(failure, RequestFailure.CHECKS_OUTDATED)) {
+                        return sendAfterOtherWrite(checked, command, inputs)
+                                .exceptionallyCompose(later -> CompletableFuture.failedFuture(withCause(later, failure)));
+                    } else if (!inputs.otherForms().isEmpty() && mayHaveMetOtherForm(failure)) {
+                        return unlessOtherForm(checked, command, inputs, _ -> CompletableFuture.failedFuture(failure));
+                    }
+                    return CompletableFuture.failedFuture(failure);
+                });
+    }
+
+    private CompletableFuture<Sent> sendAfterOtherWrite(CheckedWrite checked, StampedCommand command, CheckInputs outdated) {
+        // The other write may not be committed yet.
+        return nodeClient.node().afterNextWrite(outdated.revision()).toCompletableFuture()
+                .thenCompose(_ -> unlessOtherForm(checked, command, outdated, later -> checkAndSend(checked, command, later)));
+    }
+
+    /** Reads the current state, and passes it to {@code otherwise} if no other form is in the way of the command. */
+    private CompletableFuture<Sent> unlessOtherForm(CheckedWrite checked, StampedCommand command, CheckInputs inputs,
+            Function<WriteContext, CompletableFuture<Sent>> otherwise) {
+        return reader.current(checked.call()).thenComposeAsync(later -> {
+            Property other = FormReplacement.inTheWay(checked.write(), command, inputs, later);
+            return other == null ? otherwise.apply(later) : CompletableFuture.completedFuture(new MetOtherForm(other));
+        }, checked.call().others());
+    }
+
+    private CompletableFuture<Sent> checkAndSend(CheckedWrite earlier, StampedCommand command, WriteContext later) {
+        CheckedWrite here = rules.checkAgain(earlier, later);
+        return applications.askAgain(here, later).thenCompose(answers -> {
+            CheckedWrite checked = answers.byBuild() == null ? here
+                    : rules.checkAnswers(here.with(here.checkResults().withGapsOf(answers)), later);
+            return send(checked, command, inputs(checked, command, later, answers));
         });
-    }
-
-    private CompletableFuture<Outcome> propose(PendingWrite pending, StampedCommand command, CheckInputs inputs) {
-        return nodeClient.proposingOnce(command, inputs, RehearsalRule.appliesTo(pending.write), pending.deadline,
-                pending::setCheckResults);
     }
 
     /** Whether a member has rejected the command of this follower with the code for that. */
     private static boolean mayHaveMetOtherForm(Throwable failure) {
         return RejectedWrite.refusalsIn(RequestFailedException.unwrapped(failure)).stream()
                 .anyMatch(it -> it.reason().is(ReasonCode.NOT_POSSIBLE));
-    }
-
-    private CompletableFuture<WriteContext> readAgain(PendingWrite pending) {
-        return nodeClient.reading(ReadOptions.LINEARIZABLE, pending.deadline).thenApply(reader::contextOf);
-    }
-
-    private static void requireOneForm(PendingWrite pending, WriteContext context) {
-        Property other = FormReplacement.leftBehind(pending.write, context);
-        if (other != null) {
-            throw new RevisionMismatch(other.name(), other.revision());
-        }
     }
 
     /** If the time has run out, the other writes are to blame, and not the leader. */
@@ -86,23 +102,13 @@ record RecheckingSender(RetryingNodeClient nodeClient, WriteContextReader reader
                         : failure;
     }
 
-    private CompletableFuture<CheckInputs> checkAgain(PendingWrite pending, StampedCommand command, WriteContext context) {
-        requireOneForm(pending, context);
-        if (pending.dependsOnState) {
-            nextStart().check(pending.write, context);
-            rules.rehearseAgain(pending, context);
-        }
-        return applications.askAgain(pending, context).thenApply(others -> inputs(pending, command, context, others));
-    }
-
-    private CheckInputs inputs(PendingWrite pending, StampedCommand command, WriteContext context,
+    private CheckInputs inputs(CheckedWrite checked, StampedCommand command, WriteContext context,
             CombinedCheckResults others) {
-        CheckInputs ofStart = pending.dependsOnState ? nextStart().inputs(pending.write, context) : CheckInputs.NONE;
-        return FormReplacement.inputs(pending.write, command, context.forms()).and(ofStart).and(pending.inputsOfRehearsal)
+        Write write = checked.write();
+        CheckInputs ofStart = checked.resolved().dependsOnState()
+                ? new NextStartRule(rules.validator().values()).inputs(write, context)
+                : CheckInputs.NONE;
+        return FormReplacement.inputs(write, command, context.forms()).and(ofStart).and(checked.findings().inputsOfRehearsal())
                 .and(others.inputs()).at(context.whole().revision());
-    }
-
-    private NextStartRule nextStart() {
-        return new NextStartRule(rules.validator().values());
     }
 }

@@ -24,10 +24,11 @@ import io.quarkiverse.raftconfig.writes.model.CompletedWrite;
 import io.quarkiverse.raftconfig.writes.model.Write;
 import io.quarkiverse.raftconfig.writes.model.WriteContext;
 import io.quarkiverse.raftconfig.writes.model.WriteErrors;
+import io.quarkiverse.raftconfig.writes.model.WriteKind;
 import io.quarkiverse.raftconfig.writes.rules.RequiredApprovals;
 import io.quarkiverse.raftconfig.writes.rules.RequiredTrials;
+import io.quarkiverse.raftconfig.writes.rules.RuleFindings;
 import io.quarkiverse.raftconfig.writes.rules.WriteValidator;
-import io.quarkiverse.raftconfig.writes.steps.WriteStep.Pipeline;
 
 /**
  * Recognizes a write whose idempotency key was used before, and finds its first result. Nothing is sent for it.
@@ -37,17 +38,21 @@ import io.quarkiverse.raftconfig.writes.steps.WriteStep.Pipeline;
  */
 record RetryDetector(RetryingNodeClient nodeClient, WriteValidator validator) {
 
+    /** Whether the state remembers the idempotency key of {@code write}. */
+    boolean isRetry(Write write, WriteContext context) {
+        return !write.kind().sendsNothing(write) && context.firstAttempt(write) != null;
+    }
+
     /** Ends a retry with its first result. It is not checked again, but the applications say who uses its values. */
-    CompletableFuture<CompletedWrite> answerRetry(PendingWrite pending, WriteContext context, Pipeline<CompletedWrite> next) {
-        Write write = pending.write;
-        CompletedWrite first = write.kind().sendsNothing(write) ? null : firstResult(write, context);
-        if (first == null) {
-            return next.run(pending, context);
-        }
-        return nodeClient
-                .askingOthers(() -> CheckRequest.ofUsage(nodeClient.node().state().revision(), first.names()), false, true,
-                        pending.deadline)
-                .thenAccept(pending::setCheckResults).thenApply(asked -> first);
+    CompletableFuture<Attempt> answer(WriteCall call, Write write, WriteContext context) {
+        CheckedWrite retry = CheckedWrite.of(call, new ResolvedWrite(write, context, false, null), RuleFindings.NONE);
+        return CompletableFuture.completedFuture(write).thenCompose(_ -> {
+            CompletedWrite first = firstResult(write, context);
+            return nodeClient
+                    .askingOthers(() -> CheckRequest.ofUsage(nodeClient.node().state().revision(), first.names()), false, true,
+                            call.deadline())
+                    .thenApply(usage -> EndedWrite.Succeeded.of(retry.with(usage), first, null));
+        }).exceptionally(failure -> EndedWrite.Failed.of(write, failure));
     }
 
     /** A node with the token of one application has idempotency keys of its own, and does not see those of others. */
@@ -58,15 +63,14 @@ record RetryDetector(RetryingNodeClient nodeClient, WriteValidator validator) {
     }
 
     /**
-     * Null if the key is new, or has expired.
+     * The result of the write that has used the idempotency key first.
      *
-     * @throws RaftConfigException if the first write was rejected, or was another write
+     * @throws RaftConfigException if that write was rejected or was another one, or if the key has just expired
      */
-    @Nullable
     CompletedWrite firstResult(Write write, WriteContext whole) {
         PublishedState.Earlier earlier = whole.firstAttempt(write);
         if (earlier == null) {
-            return null;
+            throw WriteErrors.keyReused();
         }
         WriteContext context = whole.narrowedTo(write);
         CompletedWrite first = byFingerprint(write, earlier.revision(), context);

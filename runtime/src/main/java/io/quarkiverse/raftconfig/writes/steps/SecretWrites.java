@@ -32,7 +32,6 @@ import io.quarkiverse.raftconfig.writes.model.WriteContext;
 import io.quarkiverse.raftconfig.writes.model.WriteErrors;
 import io.quarkiverse.raftconfig.writes.rules.NewSecrets;
 import io.quarkiverse.raftconfig.writes.rules.WriteValidator;
-import io.quarkiverse.raftconfig.writes.steps.WriteStep.Pipeline;
 
 /** Keeps the secrets of a write from others: encrypts them for the leader, and leaves them out of checks. Thread-safe. */
 final class SecretWrites {
@@ -140,10 +139,8 @@ final class SecretWrites {
      * The result of a dry run or a plan has the caller's own values. Over HTTP, those of secrets are not shown again. The
      * result also gets the names that are no longer secret.
      */
-    static CompletableFuture<CompletedWrite> maskResult(PendingWrite pending, WriteContext context,
-            Pipeline<CompletedWrite> next) {
-        return next.run(pending, context)
-                .thenApply(completed -> withRevealed(masked(completed, pending.write, context), pending.write, context));
+    static CompletedWrite shown(CompletedWrite completed, Write write, WriteContext context) {
+        return withRevealed(masked(completed, write, context), write, context);
     }
 
     /** For a retry the names are readable already, so only the cause of the first attempt has them. */

@@ -12,38 +12,25 @@ import io.quarkiverse.raftconfig.NoLeader;
 import io.quarkiverse.raftconfig.OutcomeUnknown;
 import io.quarkiverse.raftconfig.RaftConfigException;
 import io.quarkiverse.raftconfig.properties.command.Outcome;
+import io.quarkiverse.raftconfig.rejection.CodedViolation;
+import io.quarkiverse.raftconfig.rejection.ReasonCode;
 import io.quarkiverse.raftconfig.rejection.RejectedWrite;
 import io.quarkiverse.raftconfig.writes.model.AuditLog;
 import io.quarkiverse.raftconfig.writes.model.ChangedByOthers;
-import io.quarkiverse.raftconfig.writes.model.CompletedWrite;
 import io.quarkiverse.raftconfig.writes.model.TrialBeforeWrite;
 import io.quarkiverse.raftconfig.writes.model.Write;
-import io.quarkiverse.raftconfig.writes.model.WriteRule;
-import io.smallrye.mutiny.Uni;
 
 /** Writes the outcome of each write to the {@link AuditLog}. */
 final class WriteAudit {
     private WriteAudit() {
     }
 
-    /** The same call, which also logs its result. It logs on the thread of the subscriber, never on the loop of the node. */
-    static Uni<CompletedWrite> of(PendingWrite pending, Uni<CompletedWrite> call) {
-        return pending.asked.is(Write.Option.DRY_RUN) || !pending.asked.kind().isAudited() ? call
-                : call.onItemOrFailure().invoke((completed, failure) -> ended(pending, failure))
-                        // A write continues if its caller cancels, so the cancellation must not reach the audit above.
-                        .memoize().indefinitely();
+    private static boolean isAudited(Write write) {
+        return !write.is(Write.Option.DRY_RUN) && write.kind().isAudited();
     }
 
-    private static void ended(PendingWrite pending, @Nullable Throwable failure) {
-        if (failure == null) {
-            made(pending.write, pending.outcome);
-        } else {
-            failed(pending, failure);
-        }
-    }
-
-    private static void made(Write write, @Nullable Outcome outcome) {
-        if (!AUDIT.isInfoEnabled()) {
+    static void made(Write write, @Nullable Outcome outcome) {
+        if (!AUDIT.isInfoEnabled() || !isAudited(write)) {
             return;
         } else if (outcome instanceof Outcome.RolledBack done && !done.repeated() && done.changed()) {
             AuditLog.wrote(write.transaction().by(), what(write), done.revision());
@@ -63,8 +50,10 @@ final class WriteAudit {
         }
     }
 
-    private static void failed(PendingWrite pending, Throwable failure) {
-        Write write = pending.write;
+    static void failed(Write write, Throwable failure) {
+        if (!isAudited(write)) {
+            return;
+        }
         String by = write.transaction().by();
         TrialBeforeWrite trial = write.trial();
         if (trial != null && trial.hasFailed()) {
@@ -72,7 +61,7 @@ final class WriteAudit {
             AuditLog.refused(by, what(write), "its trial has failed");
         } else if (failure instanceof OutcomeUnknown) {
             AuditLog.done(by, what(write) + ", outcome unknown");
-        } else if (RejectedWrite.is(failure, RejectedWrite.Reason.REFUSED) && pending.rule == WriteRule.REQUIRED_TRIAL) {
+        } else if (lacksTrial(failure)) {
             AuditLog.refused(by, what(write), "not tried first");
         } else if (RejectedWrite.is(failure, RejectedWrite.Reason.NO_CONDITION)) {
             AuditLog.refused(by, what(write), "precondition-required");
@@ -92,6 +81,11 @@ final class WriteAudit {
     private static boolean isRejection(Throwable failure) {
         return failure instanceof ChangedByOthers
                 || (failure instanceof RaftConfigException && !(failure instanceof NoLeader) && !isTooMuchAtOnce(failure));
+    }
+
+    private static boolean lacksTrial(Throwable failure) {
+        return RejectedWrite.refusalsIn(failure).stream().map(CodedViolation::reason)
+                .anyMatch(it -> it.is(ReasonCode.TRIAL_REQUIRED) || it.is(ReasonCode.TRIAL_REQUIRED_LATER));
     }
 
     private static boolean isTooMuchAtOnce(Throwable failure) {

@@ -1,6 +1,7 @@
 package io.quarkiverse.raftconfig.writes.steps;
 
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 
 import io.quarkiverse.raftconfig.ReadOptions;
 import io.quarkiverse.raftconfig.properties.state.CollectionForms;
@@ -10,7 +11,6 @@ import io.quarkiverse.raftconfig.writes.kinds.FormReplacement;
 import io.quarkiverse.raftconfig.writes.model.Write;
 import io.quarkiverse.raftconfig.writes.model.WriteContext;
 import io.quarkiverse.raftconfig.writes.rules.WriteValidator;
-import io.quarkiverse.raftconfig.writes.steps.WriteStep.Pipeline;
 
 /** Provides the state against which a write is checked: that of this node, or the result of a linearizable read. */
 record WriteContextReader(RetryingNodeClient nodeClient, WriteValidator validator, RuleStages rules,
@@ -22,23 +22,35 @@ record WriteContextReader(RetryingNodeClient nodeClient, WriteValidator validato
     }
 
     /**
-     * Makes a linearizable read if the write depends on stored values, unless it is a retry or its caller has just made one.
-     * <p>
-     * A write that depends on stored values, and a retry, continue on a thread that may block, because the validators of the
-     * application may block. Any other write stays on the calling thread.
+     * What a write needs of the state.
+     *
+     * @param dependsOnState whether stored values matter for it
+     * @param isKeyKnown whether this node knows its idempotency key already
      */
-    <R> CompletableFuture<R> readIfNeeded(PendingWrite pending, WriteContext local, Pipeline<R> next) {
-        Write write = pending.write;
-        boolean dependsOnState = dependsOnState(write, local);
-        pending.dependsOnState = dependsOnState;
-        boolean isKeyKnown = local.firstAttempt(write) != null;
-        if (!dependsOnState && !isKeyKnown) {
-            return next.run(pending, local);
-        } else if (isKeyKnown || write.is(Write.Option.AFTER_READ)) {
-            return CompletableFuture.completedFuture(local).thenComposeAsync(same -> next.run(pending, same), pending.others);
+    record StateNeed(boolean dependsOnState, boolean isKeyKnown) {
+
+        /**
+         * A write that depends on stored values, and a retry, continue on a thread that may block, because the validators of
+         * the application may block. Any other write stays on the calling thread.
+         */
+        Executor executorAfterRead(WriteCall call) {
+            return dependsOnState || isKeyKnown ? call.others() : Runnable::run;
         }
-        return nodeClient.reading(ReadOptions.LINEARIZABLE, pending.deadline)
-                .thenComposeAsync(state -> next.run(pending, contextOf(state)), pending.others);
+    }
+
+    StateNeed needOf(Write write, WriteContext local) {
+        return new StateNeed(dependsOnState(write, local), local.firstAttempt(write) != null);
+    }
+
+    /** Makes a linearizable read if the write depends on stored values, unless it is a retry or its caller has made one. */
+    CompletableFuture<WriteContext> read(WriteCall call, StateNeed need, WriteContext local) {
+        return need.dependsOnState() && !need.isKeyKnown() && !call.asked().is(Write.Option.AFTER_READ) ? current(call)
+                : CompletableFuture.completedFuture(local);
+    }
+
+    /** After a linearizable read. May complete on the loop of the node. */
+    CompletableFuture<WriteContext> current(WriteCall call) {
+        return nodeClient.reading(ReadOptions.LINEARIZABLE, call.deadline()).thenApply(this::contextOf);
     }
 
     private boolean dependsOnState(Write write, WriteContext local) {
@@ -49,7 +61,7 @@ record WriteContextReader(RetryingNodeClient nodeClient, WriteValidator validato
                 || applications.needCurrentState(write, local);
     }
 
-    WriteContext contextOf(PublishedState state) {
+    private WriteContext contextOf(PublishedState state) {
         return new WriteContext(nodeClient.fleet(), state, validator.encryption(),
                 new CollectionForms(this::isMap, validator.values()::isSingle,
                         nodeClient.fleet().knownApplications()::mayUseWithoutMap),

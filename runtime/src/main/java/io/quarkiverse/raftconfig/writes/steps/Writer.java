@@ -3,120 +3,138 @@ package io.quarkiverse.raftconfig.writes.steps;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.RaftConfigException;
 import io.quarkiverse.raftconfig.properties.command.Transaction.Change;
 import io.quarkiverse.raftconfig.properties.secrets.SecretClassifier;
 import io.quarkiverse.raftconfig.rejection.CodedViolation;
 import io.quarkiverse.raftconfig.rejection.RejectedWrite;
-import io.quarkiverse.raftconfig.writes.call.CallingThread;
 import io.quarkiverse.raftconfig.writes.call.RetryingNodeClient;
 import io.quarkiverse.raftconfig.writes.kinds.CommandEncoder;
-import io.quarkiverse.raftconfig.writes.model.CompletedWrite;
+import io.quarkiverse.raftconfig.writes.kinds.RestoreWrite;
 import io.quarkiverse.raftconfig.writes.model.ImportDrift;
 import io.quarkiverse.raftconfig.writes.model.Write;
 import io.quarkiverse.raftconfig.writes.model.WriteContext;
+import io.quarkiverse.raftconfig.writes.model.WriteKind;
+import io.quarkiverse.raftconfig.writes.model.WriteRule;
 import io.quarkiverse.raftconfig.writes.rules.NextStartRule;
 import io.quarkiverse.raftconfig.writes.rules.RehearsalRule;
-import io.quarkiverse.raftconfig.writes.rules.SecretOverwriteGuard;
 import io.quarkiverse.raftconfig.writes.rules.WriteValidator;
-import io.quarkiverse.raftconfig.writes.steps.WriteStep.Pipeline;
-import io.smallrye.mutiny.Uni;
 
 /**
- * Takes every write through the same steps. Thread-safe.
- *
- * <pre>
- * step                     in                      what it does
- * 1  check                 RuleStages              checks the rules that need no stored value
- * 2  read                  WriteContextReader      makes a linearizable read, if stored values matter
- * 3  a retry?              RetryDetector           ends a retry with its first result
- * 4  check with the state  RuleStages              checks the rules that need stored values
- * 5  ask                   OtherApplicationsCheck  checks the rules that need their check results
- * 6  end early             BackupRestorer          ends a restore: sends the backup in parts
- *                          DryRunner               ends a dry run with the outcome that it would have
- *                          ProposalWriter          ends a write that needs an approval: stores its proposal
- * 7  try                   LoginTrial              opens one connection with a new login for a database
- *                          TrialRunner             lets instances try the values, if the write has a trial
- * 8  encode and send       CommandSender           proposes the command to the leader
- * </pre>
- *
- * Each {@link WriteStep} passes a write on unchanged if it has nothing to do. What differs between the kinds of writes is in
- * the subclasses of {@link WriteKind}.
+ * Takes every write through the same steps. Read from {@link #write} downwards: the steps act in the order of their numbers.
+ * Each gets an immutable value and returns the next one, or rejects the write with an exception. What differs between the kinds
+ * of writes is in the subclasses of {@link WriteKind}. Thread-safe.
  */
 public final class Writer {
+
     private final RetryingNodeClient nodeClient;
     private final WriteValidator validator;
+    private final RuleStages rules;
+    private final WriteResolver resolver;
+    private final OtherApplicationsCheck applications;
     private final WriteContextReader reader;
     private final RetryDetector retries;
-    private final OtherApplicationsCheck applications;
+    private final BackupRestorer backups;
+    private final DryRunner dryRuns;
+    private final LoginTrial logins;
     private final TrialRunner trials;
-    private final FollowerWriteRecheck recheck;
-    private final Pipeline<CompletedWrite> pipeline;
+    private final CommandSender sender;
 
     public Writer(RetryingNodeClient nodeClient, WriteValidator validator) {
+        SecretWrites secrets = new SecretWrites(nodeClient, validator);
         this.nodeClient = nodeClient;
         this.validator = validator;
-        this.retries = new RetryDetector(nodeClient, validator);
-        RuleStages rules = new RuleStages(validator);
-        SecretWrites secrets = new SecretWrites(nodeClient, validator);
+        this.rules = new RuleStages(validator);
+        this.resolver = new WriteResolver(validator, rules);
         this.applications = new OtherApplicationsCheck(nodeClient, validator, rules);
         this.reader = new WriteContextReader(nodeClient, validator, rules, applications);
+        this.retries = new RetryDetector(nodeClient, validator);
+        this.backups = new BackupRestorer(nodeClient, validator);
+        this.dryRuns = new DryRunner(nodeClient, validator);
+        this.logins = new LoginTrial(nodeClient, validator);
         this.trials = new TrialRunner(nodeClient, validator, secrets);
-        LoginTrial logins = new LoginTrial(nodeClient, validator);
-        this.recheck = new FollowerWriteRecheck(nodeClient, validator, rules, reader, applications, logins);
-        DryRunner dryRuns = new DryRunner(nodeClient, validator);
-        CommandSender sender = new CommandSender(nodeClient, secrets, reader, retries,
-                new RecheckingSender(nodeClient, reader, applications, rules), this::start);
-        BackupRestorer backups = new BackupRestorer(nodeClient, validator);
-        ProposalWriter proposals = new ProposalWriter(nodeClient, dryRuns, sender);
-
-        List<WriteStep<CompletedWrite>> steps = List.of(
-                rules::checkBeforeRead, // 1
-                reader::readIfNeeded, // 2
-                SecretWrites::maskResult, // acts on the result of the steps below
-                retries::answerRetry, // 3
-                rules::checkAfterRead, // 4
-                applications::ask, // 5
-                backups::restoreInParts, // 6
-                dryRuns::answerWithoutSending,
-                proposals::storeForApproval,
-                dryRuns::requireChecksOfMember, // step 5 of a follower
-                logins::tryFirst, // 7
-                trials::tryFirst);
-        this.pipeline = WriteStep.join(steps, sender::encodeAndSend); // 8
-    }
-
-    /** As the other method, and completes on {@link CallingThread#answers} of the subscriber. */
-    public Uni<CompletedWrite> write(Write write) {
-        return write(write, nodeClient.thread()::answers);
+        this.sender = new CommandSender(nodeClient, secrets, reader, retries,
+                new RecheckingSender(nodeClient, reader, applications, rules));
     }
 
     /**
-     * Makes all changes of {@code write} or none, for each subscriber.
+     * Makes all changes of {@code write} or none. Call this on the thread of the API's caller.
      *
-     * @param answers returns where the result is delivered
-     * @return fails with a {@link RaftConfigException}, a {@link RejectedWrite}, or with that of {@link Write#rights}
+     * @return completes on any thread, also if the write has failed. {@link EndedWrite#report} then gives the result
      */
-    public Uni<CompletedWrite> write(Write write, Supplier<Executor> answers) {
-        return Uni.createFrom().deferred(() -> {
-            PendingWrite pending = new PendingWrite(
-                    retries.withScopedKey(CommandEncoder.withSupportedCondition(write, nodeClient.node())), nodeClient);
-            Uni<CompletedWrite> result = WriteAudit
-                    .of(pending, Uni.createFrom().completionStage(() -> start(pending)).plug(ResultDelivery.on(answers.get())))
-                    .map(completed -> completed
-                            .with(pending.checkResults.alsoPartlyChecked(pending.partlyCheckedHere), pending.startProblems)
-                            .withNotRehearsed(pending.notRehearsed))
-                    .onFailure().transform(failure -> SecretOverwriteGuard.explained(failure, pending.write));
-            return TrialRunner.endingOnCancellation(write, result);
-        });
+    public CompletableFuture<EndedWrite> write(Write write) {
+        Write asked = retries.withScopedKey(CommandEncoder.withSupportedCondition(write, nodeClient.node()));
+        return repeatUntilEnded(WriteCall.of(asked, nodeClient));
     }
 
-    private CompletableFuture<CompletedWrite> start(PendingWrite pending) {
-        return pipeline.run(pending, reader.local());
+    /** The only place where a write begins again. Its deadline ends this loop. */
+    private CompletableFuture<EndedWrite> repeatUntilEnded(WriteCall call) {
+        return CompletableFuture.completedFuture(call).thenCompose(this::attempt)
+                .exceptionally(failure -> EndedWrite.Failed.of(call.asked(), failure))
+                .thenCompose(attempt -> switch (attempt) {
+                    case EndedWrite ended -> CompletableFuture.completedFuture(ended);
+                    case Attempt.Outdated(WriteCall again) -> repeatUntilEnded(again);
+                });
+    }
+
+    private CompletableFuture<Attempt> attempt(WriteCall call) {
+        // 1. Check the changes that the caller has listed.
+        WriteContext local = reader.local();
+        Write draft = resolver.draft(call.asked(), local);
+
+        // 2. Read the current state, if stored values matter.
+        WriteContextReader.StateNeed need = reader.needOf(draft, local);
+        return reader.read(call, need, local).thenComposeAsync(context -> {
+            // 3. End a retry with its first result.
+            if (retries.isRetry(draft, context)) {
+                return retries.answer(call, draft, context);
+            }
+            // 4. Resolve the write: add the changes that follow from the state.
+            return checkAndCarryOut(call, resolver.resolve(call.asked(), draft, context, need.dependsOnState()));
+        }, need.executorAfterRead(call));
+    }
+
+    private CompletableFuture<Attempt> checkAndCarryOut(WriteCall call, ResolvedWrite resolved) {
+        return CompletableFuture.completedFuture(resolved)
+                // 5. Check the rules that need the state.
+                .thenApply(_ -> rules.checkWithState(call, resolved))
+                // 6. Ask the other applications, and check the rules that need their answers.
+                .thenCompose(applications::ask)
+                .thenCompose(this::carryOut)
+                .exceptionally(failure -> EndedWrite.Failed.of(resolved.write(), failure));
+    }
+
+    private CompletableFuture<Attempt> carryOut(CheckedWrite checked) {
+        // 7. End a write that has no command for its changes: a restore, an empty import, a dry run, or a proposal.
+        Write write = checked.write();
+        if (write.kind() instanceof RestoreWrite restore) {
+            return backups.restore(restore.backup(), checked);
+        } else if (write.kind().sendsNothing(write)) {
+            return CompletableFuture.completedFuture(dryRuns.answerUnchanged(checked));
+        } else if (write.is(Write.Option.DRY_RUN)) {
+            return dryRuns.answer(checked);
+        } else if (write.is(Write.Option.PROPOSED)) {
+            return dryRuns.requireProposable(checked).thenComposeAsync(sender::sendProposal, checked.call().others());
+        }
+        // 8. On a follower, let a member check the write first if the caller requires all checks.
+        return dryRuns.requireChecksOfMember(checked)
+                // 9. Open one connection with a new login for a database.
+                .thenCompose(logins::tryLogins)
+                // 10. Let the instances try the values, if the write has a trial.
+                .thenCompose(trials::tryValues)
+                .thenCompose(passed -> {
+                    // 11. Encode and encrypt the command, send it to the leader, and make the result of its outcome.
+                    CompletableFuture<Attempt> sent = sender.sendChanges(passed.checked(), passed.accepted());
+                    // 12. End the trial.
+                    return trials.endAfter(passed, sent);
+                });
+    }
+
+    /** Where the calling thread gets its results. */
+    public Executor answers() {
+        return nodeClient.thread().answers();
     }
 
     /** What would be secret in a write now, by the state of this node. */
@@ -140,12 +158,12 @@ public final class Writer {
     }
 
     /** As {@link OtherApplicationsCheck#problems}, by the state of this node. */
-    public Uni<List<CodedViolation>> problemsOfOtherApplications(Write write) {
+    public CompletableFuture<List<CodedViolation>> problemsOfOtherApplications(Write write) {
         return applications.problems(write, reader.local());
     }
 
     /** As {@link OtherApplicationsCheck#overrides}, by the state of this node. */
-    public Uni<List<ImportDrift>> overridesOfOtherApplications(Write write) {
+    public CompletableFuture<List<ImportDrift>> overridesOfOtherApplications(Write write) {
         return applications.overrides(write, reader.local());
     }
 
@@ -165,7 +183,7 @@ public final class Writer {
     }
 
     public FollowerWriteRecheck recheck() {
-        return recheck;
+        return new FollowerWriteRecheck(nodeClient, resolver, rules, reader, applications, logins);
     }
 
     public WriteValidator validator() {

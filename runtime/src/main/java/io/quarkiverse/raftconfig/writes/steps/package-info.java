@@ -1,5 +1,5 @@
 /**
- * Takes each write through the same steps. Start reading at the constructor of {@link Writer}, which lists them.
+ * Takes each write through the same steps. Start reading at {@link Writer#write}.
  */
 @NullMarked
 package io.quarkiverse.raftconfig.writes.steps;

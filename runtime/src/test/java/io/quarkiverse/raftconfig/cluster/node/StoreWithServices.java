@@ -81,7 +81,7 @@ final class StoreWithServices {
         cluster.start(id);
         SimLoop loop = cluster.loop(id);
         MemberFeed feed = new MemberFeed(cluster.fleet(id), loop, feeds.transport(id.value(), loop),
-                (follower, sent, purpose, isRehearsed, timeoutMillis) -> CompletableFuture
+                (follower, sent, purpose, isRehearsed, _, timeoutMillis) -> CompletableFuture
                         .failedFuture(new AssertionError("no writes")),
                 1_000, null);
         ports.put(id, feed);

@@ -14,6 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import io.quarkiverse.raftconfig.ConfigStore;
 import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.OutcomeUnknown;
+import io.quarkiverse.raftconfig.fleet.followers.FeedRequest;
 import io.quarkiverse.raftconfig.fleet.followers.host.FollowerWritePolicy;
 import io.quarkiverse.raftconfig.properties.command.Cause;
 import io.quarkiverse.raftconfig.properties.command.Command;
@@ -71,7 +72,9 @@ class CheckedFollowersWritesTest {
 
         // and a copy that it sends after a lost connection is not made either
         assertThatThrownBy(
-                () -> writes.accepted("f", CommandCodec.encode(removal), FollowerWritePolicy.Purpose.COPY, true, 5_000)
+                () -> writes
+                        .accepted("f", CommandCodec.encode(removal), FollowerWritePolicy.Purpose.COPY, true,
+                                FeedRequest.Write.NOT_CHECKED, 5_000)
                         .toCompletableFuture().join())
                 .cause().isInstanceOf(OutcomeUnknown.class);
 
@@ -161,7 +164,8 @@ class CheckedFollowersWritesTest {
 
     private Cause causeOfDryRun(StampedCommand write) {
         return ((StampedCommand) writes
-                .accepted("f", CommandCodec.encode(write), FollowerWritePolicy.Purpose.DRY_RUN, false, 5_000)
+                .accepted("f", CommandCodec.encode(write), FollowerWritePolicy.Purpose.DRY_RUN, false,
+                        FeedRequest.Write.NOT_CHECKED, 5_000)
                 .toCompletableFuture().join().command()).cause();
     }
 
@@ -174,7 +178,9 @@ class CheckedFollowersWritesTest {
     }
 
     private Command accepted(StampedCommand write) {
-        return writes.accepted("f", CommandCodec.encode(write), FollowerWritePolicy.Purpose.WRITE, true, 5_000)
+        return writes
+                .accepted("f", CommandCodec.encode(write), FollowerWritePolicy.Purpose.WRITE, true,
+                        FeedRequest.Write.NOT_CHECKED, 5_000)
                 .toCompletableFuture()
                 .join().command();
     }

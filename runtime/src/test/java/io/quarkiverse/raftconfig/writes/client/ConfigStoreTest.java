@@ -39,7 +39,6 @@ import io.quarkiverse.raftconfig.properties.command.Transaction;
 import io.quarkiverse.raftconfig.properties.command.Transaction.Change;
 import io.quarkiverse.raftconfig.properties.command.Transaction.Compare;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
-import io.quarkiverse.raftconfig.properties.state.CheckInputs;
 import io.quarkiverse.raftconfig.rejection.RejectedWrite;
 import io.quarkiverse.raftconfig.writes.call.Deadline;
 import io.quarkiverse.raftconfig.writes.kinds.ChangeWrite;
@@ -198,9 +197,7 @@ class ConfigStoreTest {
         Transaction transaction = new Transaction("test", null, null, List.of(new Change("a", "1", Expectation.none())));
         Deadline deadline = client.nodeClient().deadline(Duration.ofSeconds(3));
         nowMillis.set(3_000);
-        CompletableFuture<Outcome> written = client.nodeClient().proposingOnce(transaction, CheckInputs.NONE, deadline,
-                unchecked -> {
-                });
+        CompletableFuture<Outcome> written = client.nodeClient().proposingOnce(transaction, deadline);
         assertThat(written).failsWithin(Duration.ZERO).withThrowableThat().withCauseInstanceOf(NoLeader.class);
         assertThat(replica.proposals).isZero();
     }

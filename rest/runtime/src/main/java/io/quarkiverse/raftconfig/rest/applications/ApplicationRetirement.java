@@ -30,9 +30,9 @@ import io.quarkiverse.raftconfig.rest.properties.WriteResponses;
 import io.quarkiverse.raftconfig.rest.properties.WriteRoute;
 import io.quarkiverse.raftconfig.writes.TokenRules;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
+import io.quarkiverse.raftconfig.writes.client.ResultDelivery;
 import io.quarkiverse.raftconfig.writes.kinds.RetirementWrite;
 import io.quarkiverse.raftconfig.writes.model.Write;
-import io.quarkiverse.raftconfig.writes.steps.ResultDelivery;
 import io.smallrye.mutiny.Uni;
 
 /** Handles the request that retires an application: it removes everything that the store has of it, in one revision. */

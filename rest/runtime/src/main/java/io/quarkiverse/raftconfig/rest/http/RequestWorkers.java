@@ -6,7 +6,7 @@ import java.util.function.Supplier;
 
 import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.compat.QuarkusCompat;
-import io.quarkiverse.raftconfig.writes.steps.ResultDelivery;
+import io.quarkiverse.raftconfig.writes.client.ResultDelivery;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;

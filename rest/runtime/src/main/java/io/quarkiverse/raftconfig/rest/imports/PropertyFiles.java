@@ -67,12 +67,12 @@ import io.quarkiverse.raftconfig.rest.properties.WriteRoute;
 import io.quarkiverse.raftconfig.runtime.source.OverrideResolver;
 import io.quarkiverse.raftconfig.runtime.usage.PropertyUsageAnalyzer;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
+import io.quarkiverse.raftconfig.writes.client.ResultDelivery;
 import io.quarkiverse.raftconfig.writes.kinds.ImportWrite;
 import io.quarkiverse.raftconfig.writes.model.CompletedWrite;
 import io.quarkiverse.raftconfig.writes.model.ImportDrift;
 import io.quarkiverse.raftconfig.writes.model.Write;
 import io.quarkiverse.raftconfig.writes.rules.WriteValidator;
-import io.quarkiverse.raftconfig.writes.steps.ResultDelivery;
 import io.smallrye.mutiny.Uni;
 
 /**

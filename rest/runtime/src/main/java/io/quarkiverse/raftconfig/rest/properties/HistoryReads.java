@@ -34,7 +34,7 @@ import io.quarkiverse.raftconfig.rest.http.Problem;
 import io.quarkiverse.raftconfig.rest.http.PropertyViews;
 import io.quarkiverse.raftconfig.rest.http.Responses;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
-import io.quarkiverse.raftconfig.writes.steps.ResultDelivery;
+import io.quarkiverse.raftconfig.writes.client.ResultDelivery;
 import io.smallrye.mutiny.Uni;
 
 /** Reads the history: who changed what, when and why, and how two revisions differ. */

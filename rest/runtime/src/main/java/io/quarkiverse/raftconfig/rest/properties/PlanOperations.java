@@ -20,8 +20,8 @@ import io.quarkiverse.raftconfig.rest.http.MemoryEstimates;
 import io.quarkiverse.raftconfig.rest.http.PropertyViews;
 import io.quarkiverse.raftconfig.rest.http.Responses;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
+import io.quarkiverse.raftconfig.writes.client.ResultDelivery;
 import io.quarkiverse.raftconfig.writes.kinds.CancelPlanWrite;
-import io.quarkiverse.raftconfig.writes.steps.ResultDelivery;
 import io.smallrye.mutiny.Uni;
 
 /** Shows what is planned and what was dropped, and cancels plans. */

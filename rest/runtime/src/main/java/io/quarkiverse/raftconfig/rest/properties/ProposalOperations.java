@@ -37,11 +37,11 @@ import io.quarkiverse.raftconfig.rest.http.PropertyViews;
 import io.quarkiverse.raftconfig.rest.http.RequestChecks;
 import io.quarkiverse.raftconfig.rest.http.Responses;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
+import io.quarkiverse.raftconfig.writes.client.ResultDelivery;
 import io.quarkiverse.raftconfig.writes.kinds.ApprovalWrite;
 import io.quarkiverse.raftconfig.writes.kinds.EndProposalWrite;
 import io.quarkiverse.raftconfig.writes.model.AuditLog;
 import io.quarkiverse.raftconfig.writes.model.Write;
-import io.quarkiverse.raftconfig.writes.steps.ResultDelivery;
 import io.smallrye.mutiny.Uni;
 
 /** Lists the changes that wait for approval, and handles the requests that approve, reject or withdraw them. */

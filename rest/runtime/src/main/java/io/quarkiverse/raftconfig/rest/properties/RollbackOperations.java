@@ -18,10 +18,10 @@ import io.quarkiverse.raftconfig.rest.http.Json;
 import io.quarkiverse.raftconfig.rest.http.MemoryEstimates;
 import io.quarkiverse.raftconfig.rest.http.RequestChecks;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
+import io.quarkiverse.raftconfig.writes.client.ResultDelivery;
 import io.quarkiverse.raftconfig.writes.kinds.RollbackWrite;
 import io.quarkiverse.raftconfig.writes.model.CompletedWrite;
 import io.quarkiverse.raftconfig.writes.model.Write;
-import io.quarkiverse.raftconfig.writes.steps.ResultDelivery;
 import io.smallrye.mutiny.Uni;
 
 /** Handles the request for a rollback, which restores the values of an older revision as a new revision. */

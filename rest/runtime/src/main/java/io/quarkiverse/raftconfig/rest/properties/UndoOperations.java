@@ -14,9 +14,9 @@ import io.quarkiverse.raftconfig.rest.http.Json;
 import io.quarkiverse.raftconfig.rest.http.MemoryEstimates;
 import io.quarkiverse.raftconfig.rest.http.RequestChecks;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
+import io.quarkiverse.raftconfig.writes.client.ResultDelivery;
 import io.quarkiverse.raftconfig.writes.kinds.UndoWrite;
 import io.quarkiverse.raftconfig.writes.model.Write;
-import io.quarkiverse.raftconfig.writes.steps.ResultDelivery;
 import io.smallrye.mutiny.Uni;
 
 /** Handles the request for an undo, which takes back one revision and keeps the later ones. */

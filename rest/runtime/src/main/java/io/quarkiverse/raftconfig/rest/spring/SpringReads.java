@@ -31,7 +31,7 @@ import io.quarkiverse.raftconfig.rest.http.MemoryEstimates;
 import io.quarkiverse.raftconfig.rest.http.Problem;
 import io.quarkiverse.raftconfig.runtime.source.OverrideResolver;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
-import io.quarkiverse.raftconfig.writes.steps.ResultDelivery;
+import io.quarkiverse.raftconfig.writes.client.ResultDelivery;
 import io.smallrye.mutiny.Uni;
 
 /** Reads properties for applications with a client of Spring Cloud Config. */

@@ -16,7 +16,6 @@ import io.quarkiverse.raftconfig.properties.command.Transaction.Change;
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.secrets.EncryptionKey;
 import io.quarkiverse.raftconfig.properties.secrets.SecretEncryption;
-import io.quarkiverse.raftconfig.properties.state.CheckInputs;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
 import io.quarkiverse.raftconfig.properties.state.StoredWebhook;
 import io.quarkiverse.raftconfig.rest.http.Problem;
@@ -133,8 +132,7 @@ record WebhookWriter(ConfigClient client) {
     }
 
     private CompletableFuture<Outcome> propose(Transaction transaction, Deadline deadline) {
-        return nodeClient().proposingOnce(transaction, CheckInputs.NONE, deadline, checkResults -> {
-        });
+        return nodeClient().proposingOnce(transaction, deadline);
     }
 
     private RetryingNodeClient nodeClient() {

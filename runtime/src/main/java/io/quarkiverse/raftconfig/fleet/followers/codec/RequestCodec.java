@@ -32,7 +32,8 @@ final class RequestCodec {
     private static void writeRequest(FieldWriter out, FeedRequest request) {
         switch (request) {
             case FeedRequest.Write write -> out.record(1, write, (to, it) -> to.record(1, it.cluster(), FollowCodec::write)
-                    .bytes(2, it.command()).flag(3, it.isCopy()).flag(4, it.isRehearsed()));
+                    .bytes(2, it.command()).flag(3, it.isCopy()).flag(4, it.isRehearsed())
+                    .number(5, it.checkedRevision() + 1));
             case FeedRequest.Read read -> out.record(2, read, (to, it) -> to.bytes(1, it.command()).flag(2, it.isRehearsed()));
             case FeedRequest.Await await -> out.record(3, await, (to, it) -> to.number(1, it.revision()));
             case FeedRequest.Check check -> out.record(4, check,
@@ -47,7 +48,7 @@ final class RequestCodec {
     private static @Nullable FeedRequest request(FieldReader in) {
         return switch (in.nextField()) {
             case 1 -> in.record(1, from -> new FeedRequest.Write(from.record(1, FollowCodec::cluster), from.bytes(2),
-                    from.flag(3), from.flag(4)));
+                    from.flag(3), from.flag(4), from.natural(5) - 1));
             case 2 -> in.record(2, from -> new FeedRequest.Read(from.optionalBytes(1), from.flag(2)));
             case 3 -> in.record(3, from -> new FeedRequest.Await(from.natural(1)));
             case 4 -> in.record(4, from -> new FeedRequest.Check(from.record(1, ApplicationCodec::build),

@@ -55,7 +55,8 @@ final class PendingRequests {
                 return pending;
             }
             FeedRequest request = pending.sent && pending.request instanceof FeedRequest.Write write
-                    ? new FeedRequest.Write(write.cluster(), write.command(), true, write.isRehearsed())
+                    ? new FeedRequest.Write(write.cluster(), write.command(), true, write.isRehearsed(),
+                            write.checkedRevision())
                     : pending.request;
             frames.add(new FeedFrame.Ask(id, Math.max(0, pending.deadlineMillis - now), request));
             return new Open(pending.returnAddress, pending.deadlineMillis, request, true, null);

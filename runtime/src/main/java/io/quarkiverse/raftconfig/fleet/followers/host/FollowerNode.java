@@ -425,15 +425,16 @@ public final class FollowerNode implements Node, Fleet {
 
     @Override
     public CompletionStage<Outcome> propose(Command command, long timeoutMillis) {
-        return propose(command, false, timeoutMillis, checkResults -> {
+        return propose(command, false, FeedRequest.Write.NOT_CHECKED, timeoutMillis, checkResults -> {
         });
     }
 
     /**
      * @param isRehearsed as in {@link FeedRequest.Write}
+     * @param checkedRevision as in {@link FeedRequest.Write}
      * @param checkResults gets those of the applications that the member has asked
      */
-    public CompletionStage<Outcome> propose(Command command, boolean isRehearsed, long timeoutMillis,
+    public CompletionStage<Outcome> propose(Command command, boolean isRehearsed, long checkedRevision, long timeoutMillis,
             Consumer<CombinedCheckResults> checkResults) {
         FeedStatus now = feedStatus;
         if (!(command instanceof StampedCommand write)) {
@@ -444,7 +445,8 @@ public final class FollowerNode implements Node, Fleet {
                     new RequestFailedException(RequestFailure.NO_LEADER, "this follower has not reached a member yet"));
         }
         Command named = write.named(unaffiliated.nodeId().value() + FeedRequest.Write.NAME_END + write.by());
-        FeedRequest request = new FeedRequest.Write(now.cluster(), Bytes.wrap(CommandCodec.encode(named)), false, isRehearsed);
+        FeedRequest request = new FeedRequest.Write(now.cluster(), Bytes.wrap(CommandCodec.encode(named)), false, isRehearsed,
+                checkedRevision);
         return ports.times()
                 .write(span -> requests.ask(request, timeoutMillis, FeedResponse.Written.class).thenApply(written -> {
                     checkResults.accept(written.checkResults());

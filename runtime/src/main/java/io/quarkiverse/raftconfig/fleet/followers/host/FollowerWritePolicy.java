@@ -5,6 +5,7 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.fleet.checks.model.CombinedCheckResults;
+import io.quarkiverse.raftconfig.fleet.followers.FeedRequest;
 import io.quarkiverse.raftconfig.properties.command.Command;
 import io.quarkiverse.raftconfig.properties.state.CheckInputs;
 import io.quarkiverse.raftconfig.rejection.RejectedWrite;
@@ -32,8 +33,9 @@ public interface FollowerWritePolicy {
      * @param follower its name; null if it has none
      * @param command as the follower has sent it
      * @param isRehearsed whether the follower asks that the applications rehearse it
+     * @param checkedRevision as in {@link FeedRequest.Write}; a dry run has none
      * @return fails with a {@link RejectedWrite} if the follower may not write this
      */
     CompletionStage<Accepted> accepted(@Nullable String follower, byte[] command, Purpose purpose, boolean isRehearsed,
-            long timeoutMillis);
+            long checkedRevision, long timeoutMillis);
 }

@@ -163,7 +163,8 @@ public final class MemberFeed {
                 : FollowerWritePolicy.Purpose.WRITE;
         long deadlineMillis = loop.nowMillis() + timeoutMillis;
         long seen = node.state().revision();
-        return writePolicy.accepted(link.name(), write.command().toArray(), purpose, write.isRehearsed(), timeoutMillis)
+        return writePolicy.accepted(link.name(), write.command().toArray(), purpose, write.isRehearsed(),
+                write.checkedRevision(), timeoutMillis)
                 .thenCompose(accepted -> node.propose(accepted.command(), accepted.inputs().at(seen),
                         Math.max(1, deadlineMillis - loop.nowMillis()), OnHungDisk.WAIT)
                         .thenApply(
@@ -185,7 +186,7 @@ public final class MemberFeed {
                 ? CompletableFuture.completedFuture(CombinedCheckResults.NOT_ASKED)
                 : writePolicy
                         .accepted(link.name(), read.command().toArray(), FollowerWritePolicy.Purpose.DRY_RUN,
-                                read.isRehearsed(), timeoutMillis)
+                                read.isRehearsed(), FeedRequest.Write.NOT_CHECKED, timeoutMillis)
                         .thenApply(FollowerWritePolicy.Accepted::checkResults);
         return checked.thenCompose(checkResults -> node.readLinearizable(timeoutMillis)
                 .thenApply(state -> new FeedResponse.ReadAt(clusterRevision(), checkResults)));

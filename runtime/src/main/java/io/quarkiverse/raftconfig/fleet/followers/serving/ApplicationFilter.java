@@ -200,7 +200,8 @@ final class ApplicationFilter {
     private Result filterRequest(FeedFrame.Ask ask) {
         return switch (ask.request()) {
             case FeedRequest.Write write -> command(ask, write.command(),
-                    own -> new FeedRequest.Write(write.cluster(), own, write.isCopy(), write.isRehearsed()));
+                    own -> new FeedRequest.Write(write.cluster(), own, write.isCopy(), write.isRehearsed(),
+                            write.checkedRevision()));
             case FeedRequest.Read read -> read.command() == null ? new Passed(ask)
                     : command(ask, read.command(), own -> new FeedRequest.Read(own, read.isRehearsed()));
             case FeedRequest.Await _ -> new Passed(ask);

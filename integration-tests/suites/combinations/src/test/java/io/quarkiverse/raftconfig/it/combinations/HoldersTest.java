@@ -187,8 +187,9 @@ class HoldersTest {
             @Override
             public CompletionStage<FeedResponse.Checked> evaluate(CheckRequest checkRequest, long timeoutMillis) {
                 return CompletableFuture
-                        .completedFuture(new FeedResponse.Checked("1".equals(checkRequest.changes().getFirst().value()) ? List.of()
-                                : List.of(ReasonCode.UNSPECIFIED.of("is wrong").at("billing.limit"))));
+                        .completedFuture(
+                                new FeedResponse.Checked("1".equals(checkRequest.changes().getFirst().value()) ? List.of()
+                                        : List.of(ReasonCode.UNSPECIFIED.of("is wrong").at("billing.limit"))));
             }
         });
         installation.time().passMillis(2_000);

@@ -164,6 +164,36 @@ class ListsAsOneValueTest {
         assertThat(stored()).containsExactly(LIST);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = { "member", "follower" })
+    void aWriteThatIsNotRehearsedAlsoReplacesAnElementThatIsNotCommittedYet(String through) {
+        Answer answer = sendBehind(put(LIST + "[0]", "AT"), through, put(LIST, "ES").query("broken", "accept"));
+
+        assertThat(answer.isSuccess()).as("%s", answer).isTrue();
+        assertThat(stored()).containsExactly(LIST);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = { "member", "follower" })
+    void anUndoIsRejectedBesideAnElementThatIsNotCommittedYet(String through) {
+        send(put(LIST, "ES"));
+        long removed = revisionOf(patch(LIST));
+
+        Answer answer = sendBehind(put(LIST + "[0]", "AT"), through, undo(removed));
+
+        assertThat(stored()).containsExactly(LIST + "[0]");
+        assertThat(answer.toString()).contains("undo-outdated");
+    }
+
+    @Test
+    void anElementCancelsAPlannedValueThatIsNotCommittedYet() {
+        sendBehind(put(LIST, "ES").query("at", "10s"), "member", put(LIST + "[0]", "AT"));
+
+        pass(15);
+
+        assertThat(stored()).containsExactly(LIST + "[0]");
+    }
+
     @Test
     void oneValueAlsoReplacesTheElementsOfARollbackThatIsNotCommittedYet() {
         long imported = revisionOf(importing(LIST + "[0]=AT"));

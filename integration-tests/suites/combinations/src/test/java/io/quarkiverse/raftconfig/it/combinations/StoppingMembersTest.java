@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 
 import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.OutcomeUnknown;
+import io.quarkiverse.raftconfig.fleet.followers.FeedRequest;
 import io.quarkiverse.raftconfig.fleet.followers.host.FollowerWritePolicy;
 import io.quarkiverse.raftconfig.it.combinations.Combination.Safeguard;
 import io.quarkiverse.raftconfig.properties.command.Transaction;
@@ -45,7 +46,7 @@ class StoppingMembersTest {
                 .encode(new Transaction("f/job", null, "key", List.of(new Change("shop.limit", "banana", Expectation.none()))));
 
         var copy = new CheckedFollowersWrites(List.of("shop."), member.client()::writer, member.node()::state).accepted("f",
-                write, FollowerWritePolicy.Purpose.COPY, true, 5_000);
+                write, FollowerWritePolicy.Purpose.COPY, true, FeedRequest.Write.NOT_CHECKED, 5_000);
 
         assertThatThrownBy(() -> installation.get(copy)).hasCauseInstanceOf(OutcomeUnknown.class)
                 .hasMessageContaining("this member rejects the write");

@@ -83,7 +83,8 @@ final class Writes {
             Command accepted;
             try {
                 accepted = new CheckedFollowersWrites(List.of(""), client::writer, member::state)
-                        .accepted("f", input, FollowerWritePolicy.Purpose.WRITE, true, 60_000).toCompletableFuture().join()
+                        .accepted("f", input, FollowerWritePolicy.Purpose.WRITE, true, FeedRequest.Write.NOT_CHECKED, 60_000)
+                        .toCompletableFuture().join()
                         .command();
             } catch (CompletionException e) {
                 if (e.getCause() instanceof RejectedWrite || e.getCause() instanceof RaftConfigException) {

@@ -1,4 +1,4 @@
-package io.quarkiverse.raftconfig.writes.steps;
+package io.quarkiverse.raftconfig.writes.client;
 
 import java.util.concurrent.Executor;
 import java.util.function.Function;
