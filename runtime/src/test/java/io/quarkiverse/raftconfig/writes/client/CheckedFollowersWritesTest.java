@@ -14,6 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import io.quarkiverse.raftconfig.ConfigStore;
 import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.OutcomeUnknown;
+import io.quarkiverse.raftconfig.fleet.checks.model.CheckRequest;
 import io.quarkiverse.raftconfig.fleet.followers.FeedRequest;
 import io.quarkiverse.raftconfig.fleet.followers.host.FollowerWritePolicy;
 import io.quarkiverse.raftconfig.properties.command.Cause;
@@ -150,6 +151,24 @@ class CheckedFollowersWritesTest {
         assertThat(causeOfDryRun(back)).isEqualTo(to(Cause.Kind.UNDO, changed));
         assertThat(causeOfDryRun(back.stamped(back.stamp().causedBy(Cause.CHANGE)))).isEqualTo(Cause.CHANGE);
         assertThat(causeOf(back)).isEqualTo(Cause.CHANGE);
+    }
+
+    @Test
+    void anUndoThatWasGuessedWithoutComparesIsCheckedAsAChange() {
+        // given a transaction that changes a value back, which a follower of eccc771b names an undo
+        store.put("shop.x", "INFO");
+        long changed = store.put("shop.x", "2").revision();
+        Transaction guessed = put("shop.x").expecting(changed).causedBy(to(Cause.Kind.UNDO, changed));
+        List<Compare> compares = List.of(new Compare("shop.x", Expectation.revision(changed)));
+
+        // then the applications check it as a new value, unless it has compares
+        assertThat(topicAskedFor(guessed)).isEqualTo(CheckRequest.Topic.NEW_VALUES);
+        assertThat(topicAskedFor(guessed.comparing(compares, List.of()))).isEqualTo(CheckRequest.Topic.TYPES);
+    }
+
+    private CheckRequest.Topic topicAskedFor(Transaction write) {
+        accepted(write);
+        return member.checkRequests.getLast().get().topic();
     }
 
     @Test

@@ -27,6 +27,8 @@ import io.quarkiverse.raftconfig.cluster.ports.PeerResponse;
 import io.quarkiverse.raftconfig.cluster.ports.RequestFailedException;
 import io.quarkiverse.raftconfig.cluster.ports.RequestFailure;
 import io.quarkiverse.raftconfig.fleet.checks.KnownApplications;
+import io.quarkiverse.raftconfig.fleet.checks.model.CheckRequest;
+import io.quarkiverse.raftconfig.fleet.checks.model.CombinedCheckResults;
 import io.quarkiverse.raftconfig.properties.command.Command;
 import io.quarkiverse.raftconfig.properties.command.HistoryLimits;
 import io.quarkiverse.raftconfig.properties.command.Outcome;
@@ -64,6 +66,7 @@ public final class InMemoryNode extends UnusedNode {
     boolean knowsLogTime = true;
     int proposals;
     int linearizableReads;
+    final List<Supplier<CheckRequest>> checkRequests = new CopyOnWriteArrayList<>();
 
     public InMemoryNode() {
         this(() -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
@@ -138,6 +141,13 @@ public final class InMemoryNode extends UnusedNode {
             @Override
             public boolean hasOtherBuilds() {
                 return true;
+            }
+
+            @Override
+            public CompletionStage<CombinedCheckResults> check(Supplier<CheckRequest> request, boolean isForFollower,
+                    boolean isDryRun, long timeoutMillis) {
+                checkRequests.add(request);
+                return KnownApplications.super.check(request, isForFollower, isDryRun, timeoutMillis);
             }
         };
     }
