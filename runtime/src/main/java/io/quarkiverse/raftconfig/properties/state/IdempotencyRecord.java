@@ -25,7 +25,7 @@ final class IdempotencyRecord {
     final Key key;
     final long index;
     final long atMillis;
-    private final long shownMillis;
+    final long shownMillis;
     private final byte[] fingerprint;
     private final byte[] memory;
 

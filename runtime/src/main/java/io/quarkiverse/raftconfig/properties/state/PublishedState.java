@@ -1,5 +1,6 @@
 package io.quarkiverse.raftconfig.properties.state;
 
+import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.NavigableMap;
@@ -297,6 +298,22 @@ public final class PublishedState {
         return storedOutcome == null ? null
                 : storedOutcome instanceof StoredOutcome.Done done ? new Earlier(done.revision(), !done.succeeded())
                         : new Earlier(0, storedOutcome instanceof StoredOutcome.Mismatched);
+    }
+
+    /**
+     * What the state remembers of a transaction that has succeeded, without its names and values.
+     *
+     * @param traces as in {@link StoredOutcome.Done}
+     */
+    public record Success(long revision, Instant at, List<StoredOutcome.Trace> traces) {
+    }
+
+    /** Null unless the first command with the idempotency key of {@code command} was a transaction that has succeeded. */
+    public @Nullable Success successWith(StampedCommand command) {
+        IdempotencyRecord remembered = remembered(command);
+        return remembered != null && remembered.storedOutcome() instanceof StoredOutcome.Done done && done.succeeded()
+                ? new Success(done.revision(), Instant.ofEpochMilli(remembered.shownMillis), done.traces())
+                : null;
     }
 
     private @Nullable IdempotencyRecord remembered(StampedCommand command) {

@@ -18,6 +18,7 @@ import io.quarkiverse.raftconfig.properties.state.PublishedState;
 import io.quarkiverse.raftconfig.properties.state.TokenScope;
 import io.quarkiverse.raftconfig.rejection.RejectedWrite;
 import io.quarkiverse.raftconfig.writes.call.RetryingNodeClient;
+import io.quarkiverse.raftconfig.writes.kinds.ForgottenAttempt;
 import io.quarkiverse.raftconfig.writes.kinds.FormReplacement;
 import io.quarkiverse.raftconfig.writes.kinds.OutcomeDecoder;
 import io.quarkiverse.raftconfig.writes.model.CompletedWrite;
@@ -80,6 +81,8 @@ record RetryDetector(RetryingNodeClient nodeClient, WriteValidator validator) {
         boolean dependsOnState = !write.kind().listsChanges() || !write.schedule().isNow();
         if (first == null && dependsOnState && earlier.hasFailed()) {
             throw new RevisionMismatch(Outcome.WHOLE_STATE, context.stored().revision());
+        } else if (first == null && write.kind().listsChanges() && earlier.revision() < context.visible().oldestRevision()) {
+            first = ForgottenAttempt.resultOf(write, context);
         } else if (first == null && dependsOnState && earlier.revision() > 0) {
             first = write.kind().findInHistory(write, earlier.revision(), context);
         }

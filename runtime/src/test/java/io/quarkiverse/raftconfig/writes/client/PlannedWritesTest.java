@@ -8,6 +8,9 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import org.junit.jupiter.api.Test;
 
@@ -23,6 +26,7 @@ import io.quarkiverse.raftconfig.Refused;
 import io.quarkiverse.raftconfig.RevisionMismatch;
 import io.quarkiverse.raftconfig.WriteOptions;
 import io.quarkiverse.raftconfig.cluster.ports.RequestFailure;
+import io.quarkiverse.raftconfig.properties.command.HistoryLimits;
 import io.quarkiverse.raftconfig.properties.command.PlannedTime.Clocks;
 import io.quarkiverse.raftconfig.properties.command.StoreLimits;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
@@ -163,6 +167,30 @@ class PlannedWritesTest {
         assertThat(store.get("a")).get().extracting(Property::value).isEqualTo("2");
         assertThat(store.planned("")).isEmpty();
         assertThatThrownBy(() -> store.put("a", "3", once)).isInstanceOf(Refused.class).hasMessageContaining("already used");
+    }
+
+    @Test
+    void aRetryGetsItsFirstResultWhenTheHistoryHasDroppedIt() {
+        // given a temporary value, a planned one, and one that has replaced an element
+        store.put("a", "0");
+        store.put("c[0]", "0");
+        Map<String, WriteOptions> writes = Map.of("a", WriteOptions.DEFAULTS.withUntil(noon).withIdempotencyKey("a"),
+                "b", WriteOptions.DEFAULTS.withAt(noon).withIdempotencyKey("b"),
+                "c", WriteOptions.DEFAULTS.withIdempotencyKey("c"));
+        Map<String, Property> first = Stream.of("a", "b", "c")
+                .collect(Collectors.toMap(name -> name, name -> store.put(name, "1", writes.get(name))));
+
+        // when their revisions have left the history
+        replica.keepHistory(HistoryLimits.NOTHING);
+        long newest = store.put("other", "1").revision();
+
+        // then a retry gets its first result, and another write with the key is still rejected
+        writes.forEach((name, once) -> {
+            assertThat(store.put(name, "1", once)).isEqualTo(first.get(name));
+            assertThatThrownBy(() -> store.put(name, "2", once)).hasMessageContaining("already used");
+            assertThatThrownBy(() -> store.put("d", "1", once)).hasMessageContaining("already used");
+        });
+        assertThat(replica.state().revision()).isEqualTo(newest);
     }
 
     @Test
