@@ -85,11 +85,11 @@ final class ApiConversion {
     }
 
     static Property written(Outcome.Applied outcome) {
-        return Objects.requireNonNull(outcome.results().get(0).property(), "the outcome of a put has no property");
+        return Objects.requireNonNull(outcome.results().getFirst().property(), "the outcome of a put has no property");
     }
 
     static boolean existed(Outcome.Applied outcome) {
-        return outcome.results().get(0).existed();
+        return outcome.results().getFirst().existed();
     }
 
     static UndoResult undone(CompletedWrite completed, boolean othersUnknown) {

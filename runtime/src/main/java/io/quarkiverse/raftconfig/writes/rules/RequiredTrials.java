@@ -104,7 +104,7 @@ public record RequiredTrials(WriteValidator validator) {
         boolean undoesLastChange = write.intent().kind() == Cause.Kind.UNDO
                 && (last == null || last.revision() <= write.intent().number(Cause.Detail.REVISION));
         return undoesLastChange
-                || (isCompared && last != null && Objects.equals(value, valueOf(last.changes().get(0).before())));
+                || (isCompared && last != null && Objects.equals(value, valueOf(last.changes().getFirst().before())));
     }
 
     private static @Nullable String valueOf(@Nullable Property property) {

@@ -70,8 +70,8 @@ public record UsageRules(WriteValidator validator, Write write, WriteContext con
         if (reasons.size() < builds.size()) {
             return null;
         }
-        ApplicationBuild first = builds.get(0);
-        return ReasonCode.UNKNOWN_NAME.of(PropertyName.printable(first.application()), reasons.get(0)).with("didYouMean",
+        ApplicationBuild first = builds.getFirst();
+        return ReasonCode.UNKNOWN_NAME.of(PropertyName.printable(first.application()), reasons.getFirst()).with("didYouMean",
                 Objects.requireNonNull(propertyResults.get(first)).usage().didYouMean());
     }
 

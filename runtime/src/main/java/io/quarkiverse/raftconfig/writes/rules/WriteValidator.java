@@ -72,14 +72,14 @@ public record WriteValidator(WriteLimits limits, ApplicationChecks values, Secre
         try {
             checkSizes(meant);
         } catch (RejectedWrite tooLarge) {
-            return tooLarge.violations().get(0).reason();
+            return tooLarge.violations().getFirst().reason();
         }
         List<CodedViolation> violations = new ArrayList<>();
         // The rules of the import decide about a value that can't be checked.
         addProblems(violations, meant, (name, value) -> problemsOfNewValue(name, value, acceptsUnknown, true),
                 names()::isSecret);
         return violations.isEmpty() ? null
-                : violations.get(0).reason()
+                : violations.getFirst().reason()
                         .withMessage(violations.stream().map(CodedViolation::message).collect(Collectors.joining("; ")));
     }
 

@@ -89,7 +89,7 @@ class CheckedFollowersWritesTest {
     void aWriteMayHaveAValueForNowAndOneForLater() {
         Transaction now = put("shop.x");
         Transaction later = Plans.planned(now, PlannedTime.after(Duration.ofHours(1)), null, member.state());
-        assertThat(accepted(now.with(List.of(now.changes().get(0), later.changes().get(0)), List.of()))).isNotNull();
+        assertThat(accepted(now.with(List.of(now.changes().getFirst(), later.changes().getFirst()), List.of()))).isNotNull();
     }
 
     @Test

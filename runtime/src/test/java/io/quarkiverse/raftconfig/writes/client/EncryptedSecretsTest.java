@@ -91,7 +91,7 @@ class EncryptedSecretsTest {
         node.store.put(NAME, "one");
         try (ConfigWatch watch = node.store.watch("db.", 1, "", ReadOptions.LOCAL)) {
             // when a secret and another property are written
-            Property written = node.store.apply(Changes.none().put(NAME, "two").put("shop.open", "yes")).results().get(0)
+            Property written = node.store.apply(Changes.none().put(NAME, "two").put("shop.open", "yes")).results().getFirst()
                     .property();
 
             // then the state has no secret in clear text
@@ -104,10 +104,10 @@ class EncryptedSecretsTest {
             assertThat(node.reactive.get(NAME).await().indefinitely()).contains(written);
             assertThat(node.store.list("db.")).containsExactly(written);
             assertThat(node.store.snapshot().get(NAME)).contains(written);
-            assertThat(values(node.store.history(NAME).get(0).changes().get(0))).containsExactly("one", "two");
-            assertThat(values(node.store.diff(1, 2, "db.").get(0))).containsExactly("one", "two");
+            assertThat(values(node.store.history(NAME).getFirst().changes().getFirst())).containsExactly("one", "two");
+            assertThat(values(node.store.diff(1, 2, "db.").getFirst())).containsExactly("one", "two");
             assertThat(watch.next(Duration.ofMinutes(1))).get().isInstanceOfSatisfying(WatchEvent.Change.class,
-                    it -> assertThat(values(it.revision().changes().get(0))).containsExactly("one", "two"));
+                    it -> assertThat(values(it.revision().changes().getFirst())).containsExactly("one", "two"));
         }
     }
 

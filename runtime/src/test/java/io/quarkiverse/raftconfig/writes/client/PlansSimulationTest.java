@@ -234,7 +234,7 @@ class PlansSimulationTest {
                     pass(random.nextInt(60_000));
                 }
                 NodeId leader = cluster.leaderOrNull();
-                cluster.crash(leader == null ? cluster.running().get(0) : leader);
+                cluster.crash(leader == null ? cluster.running().getFirst() : leader);
                 if (restarted != null) {
                     start(restarted);
                 }

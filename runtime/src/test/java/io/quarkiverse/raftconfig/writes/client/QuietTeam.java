@@ -115,7 +115,7 @@ final class QuietTeam {
         return orFailure(() -> {
             cluster.get(store.send(TestWrites.change(put, TIMEOUT).scheduled(end)));
             long due = cluster.time().nowMillis() + TEMPORARY_SECONDS * 1_000L;
-            cluster.await(() -> store.client().state().planOf(put.changes().get(0).name()) == null);
+            cluster.await(() -> store.client().state().planOf(put.changes().getFirst().name()) == null);
             return cluster.time().nowMillis() <= due + LATE_MILLIS ? "ends in time" : "ends late";
         });
     }
