@@ -374,6 +374,8 @@ final class FeedServer implements ConnectedFollowers {
 
     /** Completes the poll after {@code timeoutMillis} at the latest. */
     private void open(FollowerPoll<?> poll, long timeoutMillis) {
+        // At once, because the end of any link completes a poll that waits for nobody.
+        poll.askIfPossible(loop.nowMillis());
         polls.add(poll);
         NodeEventLoop.Timer timer = loop.schedule(timeoutMillis, poll::complete);
         var _ = poll.result.whenComplete((_, _) -> {

@@ -90,6 +90,27 @@ class FeedServerTest {
     }
 
     @Test
+    void aWriteWaitsForTheBeansOfAFollowerEvenIfAnotherLinkIsJustClosed() {
+        // given a follower that has reported the revision, and a link that the next round closes
+        ApplicationBuild orders = new ApplicationBuild("orders", "1");
+        ScriptedLink follower = follower();
+        follower.receive(new FeedFrame.Builds(List.of(orders),
+                new TreeMap<>(Map.of(orders, new BuildConstraints(new TreeMap<>(Map.of("x", "Pool")), new TreeSet<>())))));
+        follower.receive(new FeedFrame.Report(1, 0));
+        ScriptedLink standby = new ScriptedLink();
+        server.accept(standby);
+        feedProtocol.handOver(loop.nowMillis());
+
+        // when a write waits for that revision
+        var awaited = server.await(0, 1_000).toCompletableFuture();
+        time.passMillis(1);
+
+        // then the report is not enough
+        assertThat(standby.isClosed).isTrue();
+        assertThat(awaited).isNotDone();
+    }
+
+    @Test
     void aSecondInstanceIsAskedIfTheFirstOneHangs() {
         // given two instances, of which the one that was heard last hangs
         ApplicationBuild orders = new ApplicationBuild("orders", "1");
