@@ -21,7 +21,8 @@ import org.junit.jupiter.api.Test;
 /** Every link of the documentation leads to a file and a heading, and every class that it names exists. */
 class DocsTest {
     private static final Path ROOT = Path.of("..");
-    private static final List<Path> SOURCES = List.of(sources("runtime"), sources("api"), sources("rest/runtime"), sources("cli"));
+    private static final List<Path> SOURCES = List.of(sources("runtime"), sources("api"), sources("rest/runtime"),
+            sources("cli"));
     /** Files of released versions name some pages that were merged into others. */
     private static final String MOVED = "This page has moved to ";
     private static final Pattern LINK = Pattern.compile("\\]\\(([^)#:\\s]*)(?:#([^)]*))?\\)");

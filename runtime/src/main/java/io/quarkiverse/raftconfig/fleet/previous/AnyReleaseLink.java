@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 import io.quarkiverse.raftconfig.fleet.followers.FeedFrame;
 import io.quarkiverse.raftconfig.fleet.followers.FollowerIdentity;
 import io.quarkiverse.raftconfig.fleet.followers.codec.FrameFragmenter;
+import io.quarkiverse.raftconfig.fleet.followers.codec.OutdatedNodeException;
 import io.quarkiverse.raftconfig.raft.codec.ByteReader;
 
 /**
@@ -27,6 +28,7 @@ public class AnyReleaseLink extends FrameFragmenter {
 
     private Release otherEnd = Release.UNKNOWN;
     private boolean isFrameOld;
+    private boolean hasSteps;
 
     public AnyReleaseLink(FollowerIdentity sender) {
         super(sender);
@@ -59,10 +61,18 @@ public class AnyReleaseLink extends FrameFragmenter {
             return null;
         }
         otherEnd = Release.PREVIOUS;
-        return OldFrameCodec.read(frame);
+        return requireNotOutdated(OldFrameCodec.read(frame));
     }
 
-    boolean isToPreviousRelease() {
-        return otherEnd == Release.PREVIOUS;
+    /**
+     * An older source begins with the same frames as the previous release. But once that release sends steps, each of its signs
+     * of life has an interval. This says nothing about the next link to that address, where another process may answer.
+     */
+    private @Nullable FeedFrame requireNotOutdated(@Nullable FeedFrame frame) {
+        hasSteps |= frame instanceof FeedFrame.Part;
+        if (hasSteps && frame instanceof FeedFrame.Alive alive && alive.intervalMillis() == 0) {
+            throw new OutdatedNodeException();
+        }
+        return frame;
     }
 }

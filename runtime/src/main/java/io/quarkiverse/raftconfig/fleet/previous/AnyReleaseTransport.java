@@ -36,7 +36,7 @@ import io.quarkiverse.raftconfig.raft.ReplicaId;
  */
 public final class AnyReleaseTransport implements PeerTransport {
     private static final long PROBE_MILLIS = 10_000;
-    /** No application has this name, so no instance is asked. */
+    /** No application has this name, so the member asks none of its followers. */
     private static final PeerRequest PROBE = new PeerRequest.OfFollowers(
             OldFrameCodec.encode(new FeedFrame.Ask(0, PROBE_MILLIS, FeedRequest.RollCall.look(""))));
 

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Random;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -18,11 +19,13 @@ import io.quarkiverse.raftconfig.fleet.checks.model.ApplicationBuild;
 import io.quarkiverse.raftconfig.fleet.followers.FeedFrame;
 import io.quarkiverse.raftconfig.fleet.followers.FeedResponse;
 import io.quarkiverse.raftconfig.fleet.followers.FollowerIdentity;
+import io.quarkiverse.raftconfig.fleet.followers.codec.FeedFrameCodec;
 import io.quarkiverse.raftconfig.fleet.followers.codec.FrameFragmenter;
 import io.quarkiverse.raftconfig.fleet.followers.codec.GoldenFrames;
 import io.quarkiverse.raftconfig.fleet.followers.codec.OutdatedNodeException;
 import io.quarkiverse.raftconfig.fleet.restarts.Instance;
 import io.quarkiverse.raftconfig.raft.Bytes;
+import io.quarkiverse.raftconfig.raft.codec.MalformedException;
 
 /** The bytes that this version exchanges with release eccc771b. Don't change them. */
 class OldFramesTest {
@@ -76,6 +79,34 @@ class OldFramesTest {
     void newerFieldsAreLeftOut() {
         assertThat(GoldenFrames.newer()).filteredOn(OldFrameCodec::knows).isNotEmpty().allSatisfy(frame -> assertThat(
                 OldFrameCodec.decode(OldFrameCodec.encode(frame))).hasSameClassAs(frame).isNotEqualTo(frame));
+    }
+
+    /** Otherwise one faulty follower could make the reports of a member unreadable for the others. */
+    @Test
+    void whateverIsAcceptedCanBePassedOnInBothEncodings() {
+        Random random = new Random(1);
+        for (byte[] sound : GoldenFrames.packets()) {
+            for (int i = 0; i < 500; i++) {
+                // given a frame with a damaged byte
+                byte[] damaged = sound.clone();
+                damaged[1 + random.nextInt(damaged.length - 1)] = (byte) random.nextInt(i % 2 == 0 ? 32 : 256);
+
+                // when it is accepted, then the next node can read it too
+                FeedFrame frame = accepted(damaged);
+                if (frame != null && OldFrameCodec.knows(frame)) {
+                    assertThat(OldFrameCodec.decode(OldFrameCodec.encode(frame))).as("%s", frame).isNotNull();
+                    assertThat(FeedFrameCodec.decode(FeedFrameCodec.encode(frame))).as("%s", frame).isNotNull();
+                }
+            }
+        }
+    }
+
+    private static @Nullable FeedFrame accepted(byte[] packet) {
+        try {
+            return new AnyReleaseLink(FollowerIdentity.PEER).received(packet);
+        } catch (MalformedException e) {
+            return null;
+        }
     }
 
     @Test

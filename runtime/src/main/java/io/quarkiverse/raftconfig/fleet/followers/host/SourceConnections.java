@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.cluster.ports.NodeEventLoop;
 import io.quarkiverse.raftconfig.fleet.followers.FeedFrame;
+import io.quarkiverse.raftconfig.fleet.followers.FollowerIdentity;
 import io.quarkiverse.raftconfig.fleet.followers.codec.FrameFragmenter;
 import io.quarkiverse.raftconfig.fleet.followers.codec.OutdatedNodeException;
 import io.quarkiverse.raftconfig.fleet.followers.following.FollowEffects;
@@ -24,7 +25,7 @@ import io.quarkiverse.raftconfig.fleet.followers.following.FollowInput;
 import io.quarkiverse.raftconfig.fleet.followers.following.FollowerProtocol;
 import io.quarkiverse.raftconfig.fleet.followers.ports.FeedLink;
 import io.quarkiverse.raftconfig.fleet.followers.ports.FeedTransport;
-import io.quarkiverse.raftconfig.fleet.previous.OldSources;
+import io.quarkiverse.raftconfig.fleet.previous.AnyReleaseLink;
 import io.quarkiverse.raftconfig.messages.RaftConfigLog;
 import io.quarkiverse.raftconfig.raft.codec.MalformedException;
 
@@ -48,7 +49,6 @@ final class SourceConnections {
     /** The addresses of the settings at which no attempt has failed yet. */
     private final Set<String> untried = new HashSet<>();
     private final Map<Long, Source> links = new HashMap<>();
-    private final OldSources oldSources = new OldSources();
     private volatile @Nullable String problem;
     /** Why the address or the credentials are wrong; null if nothing has shown that since the last connection. */
     private volatile @Nullable String rejection;
@@ -161,11 +161,10 @@ final class SourceConnections {
         } else {
             problem = null;
             rejection = null;
-            String address = Objects.requireNonNullElse(link.address(), dial.address());
-            Source source = new Source(link, oldSources.linkTo(address));
+            Source source = new Source(link, new AnyReleaseLink(FollowerIdentity.PEER));
             links.put(number, source);
             link.listen(listener(number, source));
-            inputs.accept(new FollowInput.Connected(number, address));
+            inputs.accept(new FollowInput.Connected(number, Objects.requireNonNullElse(link.address(), dial.address())));
         }
     }
 

@@ -13,7 +13,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 import io.quarkiverse.raftconfig.fleet.followers.FeedFrame;
-import io.quarkiverse.raftconfig.fleet.followers.codec.FrameFragmenter;
 import io.quarkiverse.raftconfig.fleet.followers.following.FollowEffects;
 import io.quarkiverse.raftconfig.fleet.followers.following.FollowInput;
 import io.quarkiverse.raftconfig.fleet.followers.ports.FeedLink;
@@ -26,6 +25,9 @@ import io.quarkiverse.raftconfig.sim.VirtualTime;
 
 /** What a follower concludes from the bytes of a source. */
 class SourceConnectionsTest {
+    private static final FeedFrame.Alive FIRST = new FeedFrame.Alive(new ClusterId(1, 2), 7, 0, 9, 0, List.of(), List.of());
+    private static final FeedFrame.Part STEP = new FeedFrame.Part(true, Bytes.EMPTY);
+
     private final VirtualTime time = new VirtualTime();
     private final ScriptedLink link = new ScriptedLink();
     private final List<FollowInput> inputs = new ArrayList<>();
@@ -64,32 +66,31 @@ class SourceConnectionsTest {
     }
 
     @Test
-    void aSourceThatSendsStepsWithoutIntervalsIsLeftAndNotFollowedAgain() {
-        // given a source that begins like the previous release
-        FeedFrame.Alive first = new FeedFrame.Alive(new ClusterId(1, 2), 7, 0, 9, 0, List.of(), List.of());
-        FeedFrame.Part step = new FeedFrame.Part(true, Bytes.EMPTY);
-        dial(1, OldLinks.end(), first, first, step, first.after(3_000, null));
-        assertThat(link.isClosed).isFalse();
+    void aSourceThatSendsStepsWithoutIntervalsIsLeft() {
+        // given a source that begins like the previous release, when a sign of life after a step has no interval
+        dial(1, FIRST, STEP, FIRST);
 
-        // when a sign of life after a step has no interval, then it is left
-        dial(2, OldLinks.end(), first, step, first);
+        // then
         assertThat(link.isClosed).isTrue();
         assertThat(sources.rejection()).contains("too old", "Update the store");
+    }
 
-        // and at once on the next link
-        dial(3, OldLinks.end(), first);
-        assertThat(inputs).endsWith(new FollowInput.Connected(3, "store:7431"), new FollowInput.Closed(3));
+    @Test
+    void thePreviousReleaseIsFollowedWhereAnOlderOneHasAnswered() {
+        // given an address at which a source was too old
+        dial(1, FIRST, STEP, FIRST);
 
-        // until it is updated, even if that is taken back
-        dial(4, new FrameFragmenter(), first);
-        dial(5, OldLinks.end(), first);
+        // when the previous release answers there, and sends two signs of life before it gets the resumption
+        dial(2, FIRST, FIRST, STEP, FIRST.after(3_000, null));
+
+        // then
         assertThat(link.isClosed).isFalse();
         assertThat(sources.rejection()).isNull();
     }
 
-    private void dial(long number, FrameFragmenter ofSource, FeedFrame... received) {
+    private void dial(long number, FeedFrame... received) {
         link.isClosed = false;
-        link.frames = ofSource;
+        link.frames = OldLinks.end();
         sources.carryOut(new FollowEffects(List.of(), List.of(new FollowEffects.Dial(number, "store:7431", false)), List.of(),
                 List.of(), List.of(), 0));
         time.passMillis(1);
