@@ -21,6 +21,8 @@ import io.smallrye.config.SmallRyeConfigBuilder;
  * stored ones together. It lacks the sources of other factories, which SmallRye Config hides from each other.
  */
 final class ConfigPreview {
+    private static final List<String> LOCATIONS = List.of("quarkus.config.locations", SmallRyeConfig.SMALLRYE_CONFIG_LOCATIONS);
+
     private final ConfigSourceContext deployed;
     private final RaftConfigSource source;
     private final List<String> profiles;
@@ -38,13 +40,25 @@ final class ConfigPreview {
         this.config = source.without(builder::build);
     }
 
+    /**
+     * Whether the deployment names files that override the store, as {@code QUARKUS_CONFIG_LOCATIONS} does. A factory loads
+     * them, so a preview would have stored values that the application does not get.
+     */
+    static boolean lacksOverridingFiles(ConfigSourceContext deployed, RaftConfigSource source) {
+        return LOCATIONS.stream().map(deployed::getValue).anyMatch(it -> overrides(it, source));
+    }
+
+    private static boolean overrides(@Nullable ConfigValue other, RaftConfigSource source) {
+        return other != null && other.getValue() != null && other.getConfigSourceOrdinal() >= source.getOrdinal();
+    }
+
     ConfigValue value(String name) {
         return config.getConfigValue(name);
     }
 
     private @Nullable ConfigValue raw(String name) {
         ConfigValue other = Expressions.withoutExpansion(() -> deployed.getValue(name));
-        if (other != null && other.getValue() != null && other.getConfigSourceOrdinal() >= source.getOrdinal()) {
+        if (overrides(other, source)) {
             return other;
         }
         return InvalidInputFinder.namesOf(name, profiles).map(source::getValue).filter(Objects::nonNull).findFirst()

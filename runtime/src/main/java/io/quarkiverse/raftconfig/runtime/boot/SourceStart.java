@@ -75,7 +75,8 @@ final class SourceStart {
     private StateWithTrial awaitFirstState() {
         StateWithTrial found = state.get();
         reporter.begin(setup.build(), found.revision(), ThisProcess.firstRole(setup.isInitJob()));
-        boolean mayWait = !found.properties().isEmpty() && CorrectionWait.canSucceed(node.settings(), node.node());
+        boolean mayWait = !found.properties().isEmpty() && CorrectionWait.canSucceed(node.settings(), node.node())
+                && !ConfigPreview.lacksOverridingFiles(setup.context(), source);
         if (!mayWait || !correctionWait().awaitValidValues(found, state)) {
             return found;
         }
