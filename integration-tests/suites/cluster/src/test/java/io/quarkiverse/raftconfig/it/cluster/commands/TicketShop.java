@@ -104,10 +104,6 @@ final class TicketShop implements AutoCloseable {
 
     void stop(int replica) throws IOException {
         terminal.run("kill $(cat tix-" + replica + ".pid)");
-        awaitEnd(replica);
-    }
-
-    void awaitEnd(int replica) throws IOException {
         terminal.run("wait $(cat tix-" + replica + ".pid)");
     }
 

@@ -223,7 +223,9 @@ class TutorialsIT {
             }
             shop.stop(3);
             shop.launch(3, "v2");
-            shop.awaitEnd(3);
+            soon().atMost(Cluster.START_TIMEOUT)
+                    .until(() -> terminal.run("raft-config status").output().contains("It can't use the stored value"));
+            shop.stop(3);
 
             // then the status names it, and after the correction the release and its rollback keep all values
             follow(release, "If the new version does not start", terminal);
