@@ -23,7 +23,8 @@ import com.fasterxml.jackson.core.JsonToken;
  * null; {@link IfAny}, {@link EvenNull} and {@link Inline} change that.
  * <p>
  * Reading never fails, because the other side may have an earlier or a later version. Unknown fields are ignored. A field that
- * is missing or has another type is null if its component is {@link Nullable}, and otherwise empty, 0 or false.
+ * is missing or has another type is null if its component is {@link Nullable}, and otherwise empty, 0 or false. Only
+ * a string accepts any type, and then has the text of that value.
  * <p>
  * It does not use an {@code ObjectMapper}, whose classes take longer to load than a command takes to run.
  */

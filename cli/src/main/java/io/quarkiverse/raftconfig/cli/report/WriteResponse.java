@@ -40,7 +40,7 @@ public record WriteResponse(Json json, long revision, @Nullable Change single, @
         OutcomeView outcome = json.as(OutcomeView.class);
         ResultView result = json.as(ResultView.class);
         Change single = result.name().isEmpty() ? null : change(result, oldValues);
-        // An undo has all that other lists of changes have.
+        // The JSON does not name the kind of write, so each field is read through a record that has it.
         WriteResults.Undone undone = json.as(WriteResults.Undone.class);
         WriteResults.Changed changed = undone.changed();
         WriteResults.Imported imported = json.as(WriteResults.Imported.class);
