@@ -47,6 +47,21 @@ class LargeInputTest {
         assertThat(store.requests()).isEmpty();
     }
 
+    @Test
+    void sendsOneOfSeveralValuesThatIsLongerThanTheParserAllows() throws IOException {
+        // given a value with more characters than Jackson reads, and a store that rejects it
+        Path file = Files.writeString(directory.resolve("large"), "x".repeat(20_000_001));
+        store.at("/properties/a", json("{'name':'a','value':'0'}"));
+        store.answer(FakeStore.of(413, "application/problem+json",
+                "{\"type\":\"urn:raft-config:problem:too-large\",\"detail\":\"The body is too large\"}"));
+
+        // when it is written together with another value
+        user.run("set", "a", "1", "--and-file", "b=" + file).failure(1);
+
+        // then the store has got the values, and not an empty body
+        assertThat(store.writes().getLast().body().length()).isGreaterThan(20_000_001);
+    }
+
     @ParameterizedTest
     @ValueSource(strings = { "RAFT_CONFIG_STORES", "RAFT_CONFIG_CA_FILE" })
     void rejectsALargeFileOfSettings(String variable) throws IOException {

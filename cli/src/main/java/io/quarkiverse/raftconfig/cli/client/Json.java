@@ -44,6 +44,7 @@ public final class Json {
         this.value = value;
     }
 
+    /** {@link #MISSING} if it has a text of more than 20 million characters, which no response of a store has. */
     public static Json of(Record record) {
         return parseOrMissing(new Json(record).toString().getBytes(StandardCharsets.UTF_8));
     }

@@ -123,7 +123,8 @@ public final class Request {
     }
 
     public Request body(Record content) {
-        return body(Json.of(content));
+        // Json.of would parse it again, and the parser limits the length of a value.
+        return body(new Json(content));
     }
 
     public Request body(Json json) {
