@@ -5,16 +5,19 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.PlannedChange;
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.Revision;
+import io.quarkiverse.raftconfig.RevisionCompacted;
 import io.quarkiverse.raftconfig.properties.command.Outcome;
 import io.quarkiverse.raftconfig.properties.command.StoredOutcome;
 import io.quarkiverse.raftconfig.properties.command.Transaction;
 import io.quarkiverse.raftconfig.properties.command.Transaction.Change;
+import io.quarkiverse.raftconfig.properties.secrets.SecretClassifier;
 import io.quarkiverse.raftconfig.properties.state.Plans;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
 import io.quarkiverse.raftconfig.writes.model.CompletedWrite;
@@ -22,22 +25,40 @@ import io.quarkiverse.raftconfig.writes.model.Write;
 import io.quarkiverse.raftconfig.writes.model.WriteContext;
 
 /**
- * Finds the first result for the retry of listed changes whose revision has left the history. If the first attempt had plans,
- * or has replaced the other form of a list, its command can't be encoded again. So this compares the retry with what is left:
- * the remembered outcome, and the properties and plans that are still from that revision.
+ * Finds the first result for the retry of listed changes whose revision has left the history. If the first attempt had plans
+ * or a trial, or has replaced the other form of a list, its command can't be encoded again. So this compares the retry with
+ * what is left: the remembered outcome, and the properties and plans that are still from that revision.
  */
 public record ForgottenAttempt(Write write, WriteContext context, PublishedState.Success first) {
 
-    /** Null if the first attempt was another write. */
+    /** What the state says about one change of the retry. */
+    private enum Evidence {
+        CONFIRMS,
+        CONTRADICTS,
+        NONE
+    }
+
+    /**
+     * Null if the first attempt was another write.
+     *
+     * @throws RevisionCompacted if too little is left to show whether it was this write
+     */
     public static @Nullable CompletedWrite resultOf(Write write, WriteContext context) {
         PublishedState.Success first = context.stored().successWith(context.stamped(write.transaction()));
         if (first == null || write.is(Write.Option.PROPOSED) || !write.transaction().otherwise().isEmpty()) {
             return null;
         }
         ForgottenAttempt attempt = new ForgottenAttempt(write, context, first);
-        return attempt.fitsOutcome() && attempt.coversWhatIsLeft() && attempt.changes().stream().allMatch(attempt::fitsState)
-                ? CompletedWrite.repeated(first.revision(), attempt.results())
-                : null;
+        if (!attempt.fitsOutcome() || !attempt.coversWhatIsLeft()) {
+            return null;
+        }
+        Set<Evidence> evidence = attempt.changes().stream().map(attempt::evidenceFor).collect(Collectors.toSet());
+        if (evidence.contains(Evidence.CONTRADICTS)) {
+            return null;
+        } else if (!evidence.equals(Set.of(Evidence.CONFIRMS))) {
+            throw new RevisionCompacted(first.revision(), context.visible().oldestRevision());
+        }
+        return CompletedWrite.repeated(first.revision(), attempt.results());
     }
 
     private List<Change> changes() {
@@ -50,7 +71,8 @@ public record ForgottenAttempt(Write write, WriteContext context, PublishedState
         int count = changes().size();
         if (write.schedule().isLater() || traces.isEmpty()) {
             return !write.schedule().isNow();
-        } else if (traces.size() <= count) {
+        } else if (traces.size() < count || (traces.size() == count && write.trial() == null)) {
+            // Only a trial changes the command without adding changes to it.
             return false;
         }
         boolean hasAddedPlans = traces.stream().skip(count).anyMatch(it -> it.version() > 0);
@@ -63,7 +85,7 @@ public record ForgottenAttempt(Write write, WriteContext context, PublishedState
         Set<String> names = changes().stream().map(Change::name).collect(Collectors.toSet());
         Set<String> wholes = names.stream().flatMap(it -> context.forms().wholesOf(it, _ -> true).stream())
                 .collect(Collectors.toSet());
-        return context.stored().properties().values().stream().filter(it -> it.revision() == first.revision()).allMatch(it -> {
+        return whatIsLeft().allMatch(it -> {
             String name = Plans.nameOf(it.name());
             if (!Plans.KIND.has(it.name())) {
                 return !write.schedule().isLater() && names.contains(name);
@@ -74,15 +96,39 @@ public record ForgottenAttempt(Write write, WriteContext context, PublishedState
     }
 
     /** A property or a plan that was written again since shows nothing. */
-    private boolean fitsState(Change change) {
+    private Evidence evidenceFor(Change change) {
+        if (change.value() != null && isSecret(change)) {
+            // The answer would confirm a guess of what an undo or an approval with this key has stored.
+            return Evidence.NONE;
+        }
         if (write.schedule().isLater()) {
             PlannedChange plan = context.decrypted().planOf(change.name());
-            return plan == null || plan.revision() > first.revision()
-                    || (plan.revision() == first.revision() && Objects.equals(plan.value(), change.value()));
+            return plan == null ? Evidence.NONE : compare(plan.revision(), plan.value(), change);
         }
         Property now = context.decrypted().find(change.name());
-        return now == null || now.revision() > first.revision()
-                || (now.revision() == first.revision() && now.value().equals(change.value()));
+        if (now != null) {
+            return compare(now.revision(), now.value(), change);
+        }
+        // A removal leaves nothing, so its end or another change must show that this is the write.
+        return change.value() == null && whatIsLeft().findAny().isPresent() ? Evidence.CONFIRMS : Evidence.NONE;
+    }
+
+    private Evidence compare(long revision, @Nullable String stored, Change change) {
+        if (revision > first.revision()) {
+            return Evidence.NONE;
+        }
+        return revision == first.revision() && Objects.equals(stored, change.value()) ? Evidence.CONFIRMS
+                : Evidence.CONTRADICTS;
+    }
+
+    private boolean isSecret(Change change) {
+        return context.classifier().isSecret(change.name(), change.value())
+                || Plans.withItsPlan(context.stored(), change.name()).stream()
+                        .anyMatch(it -> SecretClassifier.isStoredSecret(it, context.encryption().names()));
+    }
+
+    private Stream<Property> whatIsLeft() {
+        return context.stored().properties().values().stream().filter(it -> it.revision() == first.revision());
     }
 
     private List<Outcome.Result> results() {

@@ -23,6 +23,7 @@ import io.quarkiverse.raftconfig.PlannedChange.Kind;
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.ReactiveConfigStore;
 import io.quarkiverse.raftconfig.Refused;
+import io.quarkiverse.raftconfig.RevisionCompacted;
 import io.quarkiverse.raftconfig.RevisionMismatch;
 import io.quarkiverse.raftconfig.WriteOptions;
 import io.quarkiverse.raftconfig.cluster.ports.RequestFailure;
@@ -191,6 +192,36 @@ class PlannedWritesTest {
             assertThatThrownBy(() -> store.put("d", "1", once)).hasMessageContaining("already used");
         });
         assertThat(replica.state().revision()).isEqualTo(newest);
+    }
+
+    @Test
+    void aKeyWhoseWriteHasLeftNothingConfirmsNoOtherWrite() {
+        // given a temporary value that was replaced, and whose revision has left the history
+        WriteOptions once = WriteOptions.DEFAULTS.withIdempotencyKey("k");
+        store.put("a", "1", once.withUntil(noon));
+        store.put("a", "2");
+        replica.keepHistory(HistoryLimits.NOTHING);
+        store.put("other", "1");
+
+        // when other writes have its key, then they are not reported as made
+        assertThatThrownBy(() -> store.put("a", "3", once.withUntil(noon))).isInstanceOf(RevisionCompacted.class);
+        assertThatThrownBy(() -> store.put("b", "1", once.withUntil(noon))).isInstanceOf(RevisionCompacted.class);
+        assertThatThrownBy(() -> store.put("b", "1", once.withAt(noon))).isInstanceOf(RevisionCompacted.class);
+    }
+
+    @Test
+    void aKeyWhoseRevisionHasLeftTheHistoryConfirmsNoGuessOfASecret() {
+        // given a secret that an undo has restored, and whose revision has left the history
+        WriteOptions once = WriteOptions.DEFAULTS.withIdempotencyKey("k");
+        store.put("db.password", "canary");
+        long rotated = store.apply(Changes.none().put("db.password", "new").put("db.user", "new")).revision();
+        store.undo(rotated, once);
+        replica.keepHistory(HistoryLimits.NOTHING);
+        store.put("other", "1");
+
+        // when the caller of the undo guesses it with the same key, then the right guess gets the answer of a wrong one
+        assertThatThrownBy(() -> store.put("db.password", "canary", once)).isInstanceOf(RevisionCompacted.class);
+        assertThatThrownBy(() -> store.put("db.password", "wrong", once)).isInstanceOf(RevisionCompacted.class);
     }
 
     @Test
