@@ -10,7 +10,7 @@ import io.quarkiverse.raftconfig.writes.rules.WriteValidator;
 
 /**
  * Adds to a write what its caller has not sent: computed changes, the removal of other forms of lists and maps, guards for
- * secrets, the need for an approval, and exemptions. Nothing else changes a write.
+ * secrets, the need for an approval, and exemptions. No later step changes a write.
  */
 record WriteResolver(WriteValidator validator, RuleStages rules) {
 

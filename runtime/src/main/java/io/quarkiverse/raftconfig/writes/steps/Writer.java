@@ -86,6 +86,7 @@ public final class Writer {
 
         // 2. Read the current state, if stored values matter.
         WriteContextReader.StateNeed need = reader.needOf(draft, local);
+        Executor afterRead = need.executorAfterRead(call);
         return reader.read(call, need, local).thenComposeAsync(context -> {
             // 3. End a retry with its first result.
             if (retries.isRetry(draft, context)) {
@@ -93,12 +94,12 @@ public final class Writer {
             }
             // 4. Resolve the write: add the changes that follow from the state.
             return checkAndCarryOut(call, resolver.resolve(call.asked(), draft, context, need.dependsOnState()));
-        }, need.executorAfterRead(call));
+        }, afterRead);
     }
 
     private CompletableFuture<Attempt> checkAndCarryOut(WriteCall call, ResolvedWrite resolved) {
         return CompletableFuture.completedFuture(resolved)
-                // 5. Check the rules that need the state.
+                // 5. Check the added changes as in step 1, and then the rules that need the state.
                 .thenApply(_ -> rules.checkWithState(call, resolved))
                 // 6. Ask the other applications, and check the rules that need their answers.
                 .thenCompose(applications::ask)
