@@ -9,6 +9,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -179,7 +180,8 @@ class PlannedWritesTest {
                 "b", WriteOptions.DEFAULTS.withAt(noon).withIdempotencyKey("b"),
                 "c", WriteOptions.DEFAULTS.withIdempotencyKey("c"));
         Map<String, Property> first = Stream.of("a", "b", "c")
-                .collect(Collectors.toMap(name -> name, name -> store.put(name, "1", writes.get(name))));
+                .collect(
+                        Collectors.toMap(name -> name, name -> store.put(name, "1", Objects.requireNonNull(writes.get(name)))));
 
         // when their revisions have left the history
         replica.keepHistory(HistoryLimits.NOTHING);
