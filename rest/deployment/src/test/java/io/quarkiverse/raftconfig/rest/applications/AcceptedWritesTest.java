@@ -155,7 +155,10 @@ class AcceptedWritesTest {
 
                 // then it is accepted if, and only if, the application starts with it
                 String what = "seed " + seed + ", write " + i + ": " + way + " " + changes + " in " + before + ": " + refusal;
-                if (refusal != null && isBeyondTheNextStart(refusal, changes)) {
+                if (way.isExact && hasBothForms(wanted)) {
+                    assertThat(isAccepted).as(what).isFalse();
+                    assertThat(stored()).as(what).isEqualTo(before);
+                } else if (refusal != null && isBeyondTheNextStart(refusal, changes)) {
                     assertThat(stored()).as(what).isEqualTo(before);
                 } else if (way.isExact) {
                     String obstacle = obstacle(wanted);
@@ -303,8 +306,16 @@ class AcceptedWritesTest {
 
     private Map<String, String> after(Map<String, @Nullable String> changes) {
         Map<String, @Nullable String> after = new TreeMap<>(stored());
+        if (changes.get("shop.tags") != null) {
+            // A list as one value replaces its elements.
+            after.keySet().removeIf(name -> name.startsWith("shop.tags["));
+        }
         after.putAll(changes);
         return present(after);
+    }
+
+    private static boolean hasBothForms(Map<String, String> values) {
+        return values.containsKey("shop.tags") && values.keySet().stream().anyMatch(name -> name.startsWith("shop.tags["));
     }
 
     /** Why the application does not start with these replicated values; null if it does. */
