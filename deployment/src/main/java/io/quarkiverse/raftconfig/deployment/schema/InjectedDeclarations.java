@@ -125,6 +125,7 @@ final class InjectedDeclarations {
                     member,
                     false, null, rules));
         }
+        addTrait(all, DeclarationTrait.UNCHECKED_AT_START, optional || wrapped);
         addTrait(all, DeclarationTrait.READ_AT_FIRST_USE, isCaching);
         if (!JandexTypes.isLive(point.getType()) || isCaching) {
             addTrait(all, DeclarationTrait.ALSO_KEPT, points.isAlsoKept(point));

@@ -20,6 +20,8 @@ public enum DeclarationTrait {
     LIFETIME_UNKNOWN,
     /** An {@code Instance} with {@code @WithCaching}: it reads the value at its first use, and keeps it. */
     READ_AT_FIRST_USE,
+    /** In an {@code Optional}, a {@code Supplier} or the like. Quarkus starts even if it can't convert the value. */
+    UNCHECKED_AT_START,
     /** Read at each lookup of a bean. Whether the application keeps that bean is not known. */
     LOOKED_UP,
     /** The whole {@code cron} or {@code every} of a job, with a default value in the annotation. */

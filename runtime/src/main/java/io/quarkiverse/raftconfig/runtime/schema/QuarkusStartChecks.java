@@ -30,7 +30,8 @@ public final class QuarkusStartChecks {
 
     /** Quarkus is about to run the converters of mappings anyway. */
     private boolean isChecked(PropertyDeclaration place) {
-        return place.mapped() || (!place.optional() && place.converter() == null && canConvertEarly(place.type()));
+        return place.mapped() || (!place.optional() && !place.has(DeclarationTrait.UNCHECKED_AT_START)
+                && place.converter() == null && canConvertEarly(place.type()));
     }
 
     /** The conversion to another class runs code of the application, which might read and keep a value that is not stored. */

@@ -45,6 +45,9 @@ public class Probes {
     @ConfigProperty(name = "till.password", defaultValue = "none")
     Supplier<String> password;
 
+    @ConfigProperty(name = "till.drawers", defaultValue = "1")
+    Supplier<Integer> drawers;
+
     @GET
     @Path("password")
     public String password() {

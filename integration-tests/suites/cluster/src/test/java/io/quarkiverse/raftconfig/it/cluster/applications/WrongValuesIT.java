@@ -341,6 +341,25 @@ class WrongValuesIT {
         }
     }
 
+    @Test
+    void aStartDoesNotWaitForAValueThatQuarkusWouldNotCheck() {
+        // given a wrong type for a Supplier
+        accepted(operator.patch("unchecked=accept", "%stall.till.drawers=many"));
+        try (Replica stall = follower("stall", "stall-1")) {
+            stall.set(SETTING + "startup.timeout", "1h");
+
+            // when an instance starts, then it gets its HTTP server, and reports the value
+            stall.start();
+            soon().until(() -> stall.logTail(100), it -> it.contains("Installed features") || it.contains("a correction"));
+            assertThat(stall.logTail(100)).contains("Installed features");
+            soon().until(() -> invalidAtStartOf("stall"), List.of("%stall.till.drawers")::equals);
+
+            // when the value is corrected, then the instance becomes ready
+            accepted(operator.patch("unchecked=accept", "%stall.till.drawers=2"));
+            stall.awaitReady(Cluster.START_TIMEOUT);
+        }
+    }
+
     private static List<String> invalidAtStartOf(String application) {
         return operator.get("applications").path("failedStarts").valueStream()
                 .flatMap(it -> it.path("invalid").findValuesAsText("name").stream())
