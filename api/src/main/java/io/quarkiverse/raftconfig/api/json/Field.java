@@ -18,6 +18,8 @@ record Field(String name, Type type, Method accessor, Presence presence, boolean
         INLINE
     }
 
+    private static final Object[] NO_ARGUMENTS = {};
+
     private static final ClassValue<List<Field>> OF_RECORD = new ClassValue<>() {
         @Override
         protected List<Field> computeValue(Class<?> type) {
@@ -53,7 +55,7 @@ record Field(String name, Type type, Method accessor, Presence presence, boolean
     @Nullable
     Object valueIn(Record record) {
         try {
-            return accessor.invoke(record);
+            return accessor.invoke(record, NO_ARGUMENTS);
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException("reading " + accessor, e);
         }

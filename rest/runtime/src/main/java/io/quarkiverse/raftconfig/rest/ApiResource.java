@@ -184,7 +184,7 @@ public class ApiResource {
 
     /** Makes a dry run, so that the classes for the first write are loaded. */
     public Uni<Response> rehearse() {
-        return Uni.createFrom().deferred(writes::rehearse).map(it -> Responses.encoded(it.build()));
+        return Uni.createFrom().deferred(writes::rehearse).map(Response.ResponseBuilder::build);
     }
 
     @GET

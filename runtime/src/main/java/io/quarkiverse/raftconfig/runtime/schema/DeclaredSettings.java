@@ -1,5 +1,6 @@
 package io.quarkiverse.raftconfig.runtime.schema;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -21,9 +22,16 @@ public final class DeclaredSettings implements StorableSettings {
 
     @Override
     public List<Setting> settingsOf(String name) {
-        List<PropertyDeclaration> declared = byPlace.isEmpty() ? List.of() : schema.declarationsOf(name);
-        return declared.isEmpty() ? List.of()
-                : declared.stream().filter(it -> it.has(DeclarationTrait.SETTING)).map(it -> setting(name, it)).toList();
+        if (byPlace.isEmpty()) {
+            return List.of();
+        }
+        List<Setting> settings = new ArrayList<>();
+        for (PropertyDeclaration declared : schema.declarationsOf(name)) {
+            if (declared.has(DeclarationTrait.SETTING)) {
+                settings.add(setting(name, declared));
+            }
+        }
+        return List.copyOf(settings);
     }
 
     /** Each key of a map is a setting, such as each header in {@code headers.*}. */

@@ -36,11 +36,6 @@ public final class Responses {
         return Response.ok(json, MediaTypes.JSON);
     }
 
-    /** With JSON in place of an entity that is still a record. */
-    public static Response encoded(Response response) {
-        return response.getEntity() instanceof Record body ? withBody(response, body) : response;
-    }
-
     public static Response withBody(Response response, Record body) {
         return Response.fromResponse(response).entity(Json.bytes(body)).build();
     }

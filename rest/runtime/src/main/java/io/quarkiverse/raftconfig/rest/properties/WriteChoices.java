@@ -47,7 +47,7 @@ record WriteChoices(Set<Write.Option> options, Map<WriteRule, Choice> ofRules) {
     private static Map<WriteRule, Choice> ofRules(ApiCall call, WritePolicy policy) {
         Map<WriteRule, Choice> choices = new EnumMap<>(WriteRule.class);
         for (WriteRule rule : policy.rulesFor(Write.Origin.HTTP)) {
-            if (!rule.choices().isEmpty()) {
+            if (!rule.choices().isEmpty() && call.get(rule.parameter()) != null) {
                 List<String> words = rule.choices().stream().map(it -> it.name().toLowerCase(Locale.ROOT)).toList();
                 String word = call.oneOf(rule.parameter(), words.toArray(String[]::new));
                 if (word != null && words.contains(word)) {

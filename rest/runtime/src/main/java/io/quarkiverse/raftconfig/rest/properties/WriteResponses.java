@@ -56,6 +56,7 @@ import io.quarkiverse.raftconfig.rejection.CodedReason;
 import io.quarkiverse.raftconfig.rest.access.Caller;
 import io.quarkiverse.raftconfig.rest.access.Rights.Right;
 import io.quarkiverse.raftconfig.rest.http.ETags;
+import io.quarkiverse.raftconfig.rest.http.Json;
 import io.quarkiverse.raftconfig.rest.http.MediaTypes;
 import io.quarkiverse.raftconfig.rest.http.PropertyViews;
 import io.quarkiverse.raftconfig.rest.http.ReasonViews;
@@ -292,7 +293,7 @@ public final class WriteResponses {
 
     /**
      * The response, with {@code status} unless it is a dry run. If the write begins later, the status is 202, and there is no
-     * new ETag. Its entity is a {@link WriteView}, because an import can also show that as text.
+     * new ETag.
      */
     public Uni<ResponseBuilder> response(WriteRequest request, int status, long revision, Record result) {
         return response(request, status, revision, result, OutcomeView.Checks.NONE);
@@ -303,13 +304,19 @@ public final class WriteResponses {
         TrialView trial = request.timing().trial() == null ? null : request.timing().trial().result();
         if (request.isDryRun()) {
             return Uni.createFrom().item(Response
-                    .ok(new WriteView(result, new OutcomeView(checks, trial, true, Adoption.UNKNOWN)), MediaTypes.JSON));
+                    .ok(entity(result, new OutcomeView(checks, trial, true, Adoption.UNKNOWN)), MediaTypes.JSON));
         }
         boolean isLater = request.timing().schedule().isLater();
         return awaited(revision, request)
                 .map(adoption -> Response.status(isLater ? 202 : status).type(MediaTypes.JSON)
-                        .entity(new WriteView(result, new OutcomeView(checks, trial, false, adoption)))
+                        .entity(entity(result, new OutcomeView(checks, trial, false, adoption)))
                         .header("ETag", isLater ? null : ETags.of(revision)));
+    }
+
+    /** JSON, or the record if an import may still show it as text. To replace the entity later copies the whole response. */
+    private static Object entity(Record result, OutcomeView outcome) {
+        WriteView view = new WriteView(result, outcome);
+        return result instanceof WriteResults.Imported || result instanceof WriteResults.Proposed ? view : Json.bytes(view);
     }
 
     private Uni<Adoption> awaited(long revision, WriteRequest request) {
