@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import io.quarkiverse.raftconfig.ConfigStore;
 import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.RaftConfigException;
+import io.quarkiverse.raftconfig.fleet.followers.FeedRequest;
 import io.quarkiverse.raftconfig.fleet.followers.host.FollowerWritePolicy;
 import io.quarkiverse.raftconfig.properties.command.Command;
 import io.quarkiverse.raftconfig.properties.command.SessionCommand;
