@@ -232,7 +232,8 @@ class WrittenManifestsTest {
     @Test
     void aStartupProbeThatRunsMoreOftenWaitsAsLong() {
         assertThat(pod(decorated(Map.of("quarkus.kubernetes.startup-probe.period", "2s"),
-                set("", "", "startupProbe: {periodSeconds: 2, failureThreshold: 3}"))).getContainers().getFirst().getStartupProbe()
+                set("", "", "startupProbe: {periodSeconds: 2, failureThreshold: 3}"))).getContainers().getFirst()
+                .getStartupProbe()
                 .getFailureThreshold()).isEqualTo(360);
     }
 
@@ -344,6 +345,7 @@ class WrittenManifestsTest {
     }
 
     private static List<String> mounts(PodSpec pod) {
-        return pod.getContainers().getFirst().getVolumeMounts().stream().map(it -> it.getName() + " " + it.getMountPath()).toList();
+        return pod.getContainers().getFirst().getVolumeMounts().stream().map(it -> it.getName() + " " + it.getMountPath())
+                .toList();
     }
 }

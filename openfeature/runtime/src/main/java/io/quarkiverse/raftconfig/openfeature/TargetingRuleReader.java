@@ -154,7 +154,8 @@ final class TargetingRuleReader {
     private List<JsonLogicExpression> seedAndShares(List<JsonElement> json, String path, Use use) {
         // Decided by the text: a list from the context must not become a share.
         boolean hasSeed = json.size() > 1 && !json.getFirst().isJsonArray();
-        JsonLogicExpression seed = hasSeed ? expression(json.getFirst(), path + "[0]", use.inner()) : FlagdOperators.DEFAULT_SEED;
+        JsonLogicExpression seed = hasSeed ? expression(json.getFirst(), path + "[0]", use.inner())
+                : FlagdOperators.DEFAULT_SEED;
         expect(!(seed instanceof Constant constant) || constant.value() instanceof String,
                 path + "[0] is the seed, and must be text");
 
