@@ -113,20 +113,21 @@ class ReleaseIT {
 
     @Test
     void aReplicaOfANewReleaseWaitsForAValueOfItsType() {
-        // given a value that the next version can't convert
-        run("set tax.months many --accept unknown --await");
+        // given a value that the next version can't convert, under a name that no other test makes secret
+        run("set catalog.vat-rate many --accept unknown --await");
         LAST.stop();
         LAST.useApp(Path.of(ThreeReplicas.required("cluster.next-version")));
         try {
             // when its first replica starts, then the status names the value, and the log a way out without other replicas
             LAST.start();
-            soon().atMost(Cluster.START_TIMEOUT).until(() -> run("status"), it -> it.contains("stored value of tax.months."));
-            soon().until(() -> LAST.logTail(20), it -> it.contains("environment variable TAX_MONTHS"));
+            soon().atMost(Cluster.START_TIMEOUT).until(() -> run("status"),
+                    it -> it.contains("stored value of catalog.vat-rate."));
+            soon().until(() -> LAST.logTail(20), it -> it.contains("environment variable CATALOG_VAT_RATE"));
 
             // when it is corrected through another replica, then that process becomes ready
-            run("set tax.months 6 --accept unknown");
+            run("set catalog.vat-rate 6 --accept unknown");
             LAST.awaitReady(Cluster.START_TIMEOUT);
-            assertThat(LAST.logTail(100)).contains("due every 6 months");
+            assertThat(LAST.logTail(100)).contains(" 6 percent are due");
         } finally {
             useFirstVersion();
         }
