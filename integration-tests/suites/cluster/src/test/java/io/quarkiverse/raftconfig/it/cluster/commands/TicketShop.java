@@ -82,8 +82,10 @@ final class TicketShop implements AutoCloseable {
         NewProject.write(directory.resolve("src/main/resources/application.yaml"), FILE + inFile.indent(2));
     }
 
+    /** @param version such as {@code v2}, for the version 2.0.0 */
     void build(String version) throws IOException {
-        terminal.run("rm -rf target && ./mvnw -q package && cp -r target/quarkus-app " + version).success();
+        terminal.run("rm -rf target && ./mvnw -q package -Dquarkus.application.version=" + version.substring(1)
+                + ".0.0 && cp -r target/quarkus-app " + version).success();
     }
 
     /** With the variables that the terminal has now. */
@@ -116,10 +118,14 @@ final class TicketShop implements AutoCloseable {
     /** Replaces one replica at a time. */
     void rollOut(String version) throws IOException {
         for (int replica : List.of(3, 2, 1)) {
-            stop(replica);
-            launch(replica, version);
-            awaitReady(replica);
+            replace(replica, version);
         }
+    }
+
+    void replace(int replica, String version) throws IOException {
+        stop(replica);
+        launch(replica, version);
+        awaitReady(replica);
     }
 
     private void awaitReady(int replica) {

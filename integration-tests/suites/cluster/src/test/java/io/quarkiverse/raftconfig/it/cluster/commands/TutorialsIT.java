@@ -230,9 +230,11 @@ class TutorialsIT {
             // then the status names it, and after the correction the release and its rollback keep all values
             follow(release, "If the new version does not start", terminal);
             follow(release, "Tighten a constraint", terminal);
-            shop.rollOut("v2");
-            shop.assertAllAnswer(second);
+            shop.replace(3, "v2");
             follow(release, "Roll out", terminal);
+            shop.replace(2, "v2");
+            shop.replace(1, "v2");
+            shop.assertAllAnswer(second);
             shop.rollOut("v1");
             shop.assertAllAnswer(first.formatted(12));
             follow(release, "Roll the release back", terminal);
