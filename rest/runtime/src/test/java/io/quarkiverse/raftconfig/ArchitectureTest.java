@@ -130,7 +130,8 @@ class ArchitectureTest {
         arrows.put(".cluster.disk", disk);
         arrows.put(".cluster.disk.mapdb", with(and(disk, "cluster.disk"), "org.mapdb..", "kotlin.."));
         arrows.put(".compat", List.of("io.vertx..", "io.netty..", SMALLRYE_CONFIG, "io.smallrye.common.expression..",
-                "io.quarkus.arc", "io.quarkus.arc.runtime", "io.quarkus.runtime"));
+                "io.quarkus.arc", "io.quarkus.arc.runtime", "io.quarkus.runtime", "io.quarkus.runtime.configuration",
+                MICROPROFILE_CONFIG));
         arrows.put(".cluster.wire.tls",
                 List.of(ours("raft"), ours("raft.codec"), ours("cluster.ports"), ours("properties.state"),
                         ours("properties.secrets"), "io.vertx.core..", "io.netty..",
@@ -266,7 +267,8 @@ class ArchitectureTest {
         arrows.put(".tool",
                 List.of(ours("raft"), ours("raft.codec"), ours("properties.state"), ours("cluster.disk.."),
                         ours("cluster.ports"),
-                        ours("cluster.wire.tls"), ours("properties.secrets"), ROOT));
+                        ours("cluster.wire.tls"), ours("properties.secrets"), ours("properties.name"), ours("runtime.schema"),
+                        "io.quarkus.runtime.configuration", ROOT));
         arrows.put(".messages", List.of("org.jboss.logging.."));
         // The wiring knows the parts and Quarkus, but no bytes, no library of a part, and not the insides of a node.
         List<String> wiring = and(

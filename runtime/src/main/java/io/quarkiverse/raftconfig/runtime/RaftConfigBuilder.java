@@ -8,6 +8,9 @@ import io.smallrye.config.SmallRyeConfigBuilder;
 public final class RaftConfigBuilder implements ConfigBuilder {
     @Override
     public SmallRyeConfigBuilder configBuilder(SmallRyeConfigBuilder builder) {
+        if (ToolCommand.isRunning()) {
+            return AdminPasswordSetting.addTo(builder);
+        }
         ToolCommand.runIfGiven();
         return AdminPasswordSetting.addTo(builder).withSources(new RaftConfigSourceFactory(builder));
     }

@@ -7,6 +7,8 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +18,7 @@ import io.quarkiverse.raftconfig.cluster.ports.StoreDamagedException;
 import io.quarkiverse.raftconfig.cluster.wire.tls.SharedFollowerToken;
 import io.quarkiverse.raftconfig.properties.secrets.SharedSecret;
 import io.quarkiverse.raftconfig.tool.ToolArguments.WrongException;
+import io.quarkus.runtime.configuration.ConfigurationException;
 
 /**
  * The offline command line:
@@ -23,12 +26,13 @@ import io.quarkiverse.raftconfig.tool.ToolArguments.WrongException;
  * <pre>
  * java -cp 'quarkus-app/lib/main/*:quarkus-app/lib/boot/*' io.quarkiverse.raftconfig.tool.RaftConfigTool verify DATA-DIR
  * ./shop-runner raft-config-tool verify DATA-DIR
+ * java -jar quarkus-app/quarkus-run.jar raft-config-tool check EXPORT
  * </pre>
  *
- * Its exit codes are {@link #DONE} to {@link #REFUSED}.
+ * Its exit codes are {@link #DONE} to {@link #NOT_CHECKED}.
  */
 public final class RaftConfigTool {
-    /** The directory is valid, the new cluster was founded, or the token was printed. */
+    /** The directory is valid, the new cluster was founded, the token was printed, or the release can start. */
     static final int DONE = 0;
     /** The directory is damaged. */
     static final int DAMAGED = 1;
@@ -38,6 +42,10 @@ public final class RaftConfigTool {
     static final int UNUSABLE = 3;
     /** Nothing was changed: {@code --yes} is missing, or the directory can't be recovered from. */
     static final int REFUSED = 4;
+    /** The start of the release would fail. Java and Quarkus end with 1 for any failure, so this is another code. */
+    static final int WOULD_FAIL = 5;
+    /** The release could not be checked. */
+    static final int NOT_CHECKED = 6;
 
     /** As a node reads the setting {@code peer.secret}. */
     static final String SECRET = "QUARKUS_RAFT_CONFIG_PEER_SECRET";
@@ -51,9 +59,18 @@ public final class RaftConfigTool {
         System.exit(run(args));
     }
 
-    /** Returns the exit code. */
+    /** Outside of the packaged application. Returns the exit code. */
     public static int run(String[] args) {
-        int code = run(args, System.getenv(), System.out, System.err);
+        return run(args, null);
+    }
+
+    /**
+     * Returns the exit code.
+     *
+     * @param application checks itself against an export; null outside of the packaged application
+     */
+    public static int run(String[] args, @Nullable Function<ExportFile, ReleaseReport> application) {
+        int code = run(args, application, System.getenv(), System.out, System.err);
         System.out.flush();
         System.err.flush();
         return code;
@@ -64,11 +81,16 @@ public final class RaftConfigTool {
      *
      * @param environment variables, by name
      */
-    static int run(String[] args, Map<String, String> environment, PrintStream out, PrintStream err) {
+    static int run(String[] args, @Nullable Function<ExportFile, ReleaseReport> application, Map<String, String> environment,
+            PrintStream out, PrintStream err) {
         try {
             if (ToolArguments.wantToken(args)) {
                 printToken(environment.get(SECRET), out);
                 return DONE;
+            }
+            String export = ToolArguments.exportToCheck(args);
+            if (export != null) {
+                return check(export, application, out, err);
             }
             ToolArguments arguments = ToolArguments.of(args);
             if (MapDbAvailability.IS_MISSING) {
@@ -98,6 +120,27 @@ public final class RaftConfigTool {
                     + ". The directory is intact: unchanged, or recovered completely. Run verify to see which.");
             return UNUSABLE;
         }
+    }
+
+    private static int check(String file, @Nullable Function<ExportFile, ReleaseReport> application, PrintStream out,
+            PrintStream err) throws WrongException {
+        ExportFile export = ExportFile.read(file, System.in);
+        if (application == null) {
+            throw new WrongException("check needs the application itself. Run: java -jar quarkus-app/quarkus-run.jar "
+                    + "raft-config-tool check EXPORT");
+        }
+        try {
+            ReleaseReport report = application.apply(export);
+            report.print(out);
+            return report.preventsStart() ? WOULD_FAIL : DONE;
+        } catch (ConfigurationException e) {
+            err.println("The release was not checked. " + e.getMessage());
+        } catch (RuntimeException | LinkageError e) {
+            // Its message may contain a value.
+            err.println("The release was not checked, because its configuration can't be read: " + e.getClass().getName());
+            Stream.of(e.getStackTrace()).forEach(it -> err.println("\tat " + it));
+        }
+        return NOT_CHECKED;
     }
 
     private static void verify(ToolArguments arguments, PrintStream out) throws IOException {

@@ -25,15 +25,18 @@ record ToolArguments(Command command, Path directory, @Nullable NodeId nodeId, @
             usage: verify DATA-DIR
                    recover DATA-DIR --node-id ID [--address HOST:PORT] [--backup DIRECTORY] [--yes]
                    token
+                   check EXPORT
 
             verify   checks the data directory of a node that is not running, and changes nothing.
             recover  founds a new cluster with one member from it. Use it only if the majority of the old cluster is lost
                      for good. Without --yes it prints what it would do and what may be lost, and changes nothing.
             token    prints the shared token, with which any application can read all properties (quarkus.raft-config.follow-token).
                      It reads the secret of the nodes from the environment variable QUARKUS_RAFT_CONFIG_PEER_SECRET.
+            check    says whether this build would start with the values in EXPORT, a .properties file of raft-config export, or
+                     - for standard input. It uses the profile and the variables of this process, and starts nothing.
 
             exit codes: 0 intact, or done; 1 damaged; 2 wrong arguments; 3 missing, in use, or written by a later version;
-                        4 rejected, nothing was changed""";
+                        4 rejected, nothing was changed; 5 the start would fail; 6 the release was not checked""";
 
     enum Command {
         VERIFY,
@@ -60,6 +63,18 @@ record ToolArguments(Command command, Path directory, @Nullable NodeId nodeId, @
                     + RaftConfigTool.SECRET + ".");
         }
         return true;
+    }
+
+    /** The argument of {@code check}; null for another command. */
+    static @Nullable String exportToCheck(String[] args) throws WrongException {
+        String name = args.length == 0 ? null : args[0];
+        if (!"check".equals(name)) {
+            return null;
+        } else if (args.length != 2 || args[1].startsWith("--")) {
+            throw new WrongException("check has one argument: the export. Give the profile and other settings as at a start, "
+                    + "for instance in the environment variable QUARKUS_PROFILE.");
+        }
+        return args[1];
     }
 
     static ToolArguments of(String[] args) throws WrongException {

@@ -15,7 +15,7 @@ record Ran(int code, String out, String err) {
     static Ran with(Map<String, String> environment, String... args) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream err = new ByteArrayOutputStream();
-        int code = RaftConfigTool.run(args, environment, new PrintStream(out, true, StandardCharsets.UTF_8),
+        int code = RaftConfigTool.run(args, null, environment, new PrintStream(out, true, StandardCharsets.UTF_8),
                 new PrintStream(err, true, StandardCharsets.UTF_8));
         return new Ran(code, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
     }

@@ -4,9 +4,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 import org.eclipse.microprofile.config.Config;
 
+import io.quarkiverse.raftconfig.cluster.TimeLimits;
 import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.fleet.checks.model.ApplicationBuild;
 import io.quarkiverse.raftconfig.messages.RaftConfigLog;
@@ -46,13 +48,17 @@ record SourceSetup(ValidatedSettings settings, Schema schema, ConfigSourceContex
         if (!values.areAll()) {
             RaftConfigLog.LOG.valuesLeftOut(node.status().nodeName(), values.setting());
         }
+        return createSource(values.state(), names, notifier, node.limits());
+    }
+
+    RaftConfigSource createSource(Supplier<StateWithTrial> state, NameRules names, Executor notifier, TimeLimits limits) {
         CollectionSyntax syntax = new CollectionSyntax(schema::isMap, schema::isMappedMap, schema::isSingle);
         OwnProperties own = settings.application()
                 .map(name -> new OwnProperties(name, context.getProfiles(), syntax, names::namesOfSetting)).orElse(null);
         ListedNames listed = new ListedNames(
                 settings.mapping().listOtherApplications() ? null : PropertyOwners.readWith(profiles.stream()), isUnmapped);
-        return new RaftConfigSource(values.state(), names::isProtected, listed, syntax, own, settings.mapping().ordinal(),
-                SettingsReader.isTrue(context, Config.PROPERTY_EXPRESSIONS_ENABLED, true), notifier, node.limits());
+        return new RaftConfigSource(state, names::isProtected, listed, syntax, own, settings.mapping().ordinal(),
+                SettingsReader.isTrue(context, Config.PROPERTY_EXPRESSIONS_ENABLED, true), notifier, limits);
     }
 
     void warnOfUnmapped(StateWithTrial state, String nodeId) {

@@ -13,7 +13,7 @@ import io.smallrye.faulttolerance.config.FaultToleranceOperation;
 import io.smallrye.faulttolerance.core.util.Durations;
 
 /** Validates the settings of each guarded method before a write, by letting SmallRye Fault Tolerance read them again. */
-public class FaultToleranceConfigValidator implements ExtensionConfigValidator {
+public class FaultToleranceConfigValidator implements ExtensionConfigValidator.NeedsStart {
 
     /** The attributes whose values are classes, by the names of MicroProfile, of SmallRye and of Quarkus. */
     private static final Predicate<String> CLASSES = Pattern.compile("(?i).*\\b((retry|abort|fail|skip|apply)-?on"

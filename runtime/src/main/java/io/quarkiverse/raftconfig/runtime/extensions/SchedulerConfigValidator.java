@@ -19,7 +19,7 @@ import io.quarkus.scheduler.common.runtime.SchedulerContext;
 import io.quarkus.scheduler.common.runtime.util.SchedulerUtils;
 
 /** Validates the attributes of each {@code @Scheduled} before a write, with the parsers of the scheduler. */
-public class SchedulerConfigValidator implements ExtensionConfigValidator {
+public class SchedulerConfigValidator implements ExtensionConfigValidator.NeedsStart {
 
     static final String IN_EVERY_MONTH = "that the scheduler can evaluate in every month";
     static final String DURATION = "a duration such as 10s, 5m or PT1H";

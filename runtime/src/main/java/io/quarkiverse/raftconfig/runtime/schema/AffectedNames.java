@@ -24,6 +24,15 @@ final class AffectedNames {
     private final Set<String> indirect = new TreeSet<>();
     private final Set<String> removed = new HashSet<>();
     private final Set<String> revealed = new TreeSet<>();
+    private boolean areAll;
+
+    /** For a check of the whole configuration, in which each name is its own cause. */
+    static AffectedNames all(Stream<String> names, PropertyDependents dependents) {
+        AffectedNames all = new AffectedNames(List.of(), dependents);
+        names.forEach(it -> all.written.put(it, it));
+        all.areAll = true;
+        return all;
+    }
 
     AffectedNames(List<Change> changes, PropertyDependents dependents) {
         for (Change change : changes) {
@@ -52,7 +61,7 @@ final class AffectedNames {
     /** Whether a name is one of these, or matches one that has wildcards. */
     Predicate<String> matching() {
         Predicate<String> ofWildcards = NameRules.matching(indirect.stream().filter(it -> it.contains("*")).toList());
-        return name -> written.containsKey(name) || ofWildcards.test(name);
+        return name -> areAll || written.containsKey(name) || ofWildcards.test(name);
     }
 
     /** Those that get their values from other names: by an expression, or by an interceptor. They may have wildcards. */

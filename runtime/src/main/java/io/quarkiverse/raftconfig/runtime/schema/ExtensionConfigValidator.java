@@ -14,6 +14,10 @@ import org.jspecify.annotations.Nullable;
  */
 public interface ExtensionConfigValidator {
 
+    /** One that only works after its extension has started. The check of a release leaves it out, and says so. */
+    interface NeedsStart extends ExtensionConfigValidator {
+    }
+
     /** The parts of its start that read properties by name. */
     default List<Step> steps() {
         return List.of();
@@ -65,8 +69,12 @@ public interface ExtensionConfigValidator {
      *        on any thread. Which names it reads is recorded
      * @param classNames true for the properties whose values {@code work} would load as classes. It does not get stored values
      *        of these: a write of a property must not be able to run code
+     * @param preventsStart false if the start goes on when {@code work} fails
      */
-    record Step(String owner, String expected, Runnable work, Predicate<String> classNames) {
+    record Step(String owner, String expected, Runnable work, Predicate<String> classNames, boolean preventsStart) {
+        public Step(String owner, String expected, Runnable work, Predicate<String> classNames) {
+            this(owner, expected, work, classNames, true);
+        }
     }
 
     /**

@@ -32,7 +32,8 @@ record ExtensionStepCheck(PropertyDependents.RecordedStep recorded, AffectedName
                         .toList();
     }
 
-    private boolean succeeds() {
+    /** In the state that is shown. */
+    boolean succeeds() {
         try {
             SmallRyeConfig checked = config.builder(Set.of()).build();
             recorded.classNames().forEach(it -> checked.getOptionalValue(it, Class[].class));

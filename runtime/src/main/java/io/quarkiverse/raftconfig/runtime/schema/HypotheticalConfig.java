@@ -110,6 +110,16 @@ public final class HypotheticalConfig {
         return config.getConfigValue(name);
     }
 
+    /** The stored names, without profiles, that make up the value of {@code name} in the state that is shown. */
+    Set<String> storedInputs(String name) {
+        Set<String> inputs = new TreeSet<>(source.lookups(() -> {
+            var _ = value(name);
+        }));
+        inputs.removeIf(it -> !RaftConfigSource.NAME
+                .equals(Expressions.withoutExpansion(() -> value(it)).getConfigSourceName()));
+        return inputs;
+    }
+
     /** The value that the application would get in {@code state}; null if there is none. */
     public @Nullable String textIn(HypotheticalState state, String name) {
         return showing(state, () -> value(name).getValue());

@@ -51,6 +51,11 @@ record MappingGroup(String prefix, List<MappingRoot> roots, List<ConfigClass> ty
         }
     }
 
+    boolean declares(PropertyDeclaration place) {
+        return roots.stream().anyMatch(root -> root.isClass() ? root.declaredIn().equals(place.declaredIn())
+                : place.mapped() && ParsedName.isBelow(root.prefix(), place.name()));
+    }
+
     /** The classes with a prefix of {@code name}, or else all, for people. */
     String owner(String name) {
         List<MappingRoot> around = roots.stream().filter(it -> ParsedName.isBelow(it.prefix(), name)).toList();

@@ -202,6 +202,25 @@ public final class NextStartSimulator {
         return checks;
     }
 
+    /** The checks of a whole start, in which {@code names} have values. May block. */
+    List<StartupCheck> allChecks(Set<String> names) {
+        dependents.refresh();
+        // A problem that has no single cause gets the first name below its place, which is the name of that place.
+        AffectedNames all = AffectedNames.all(Stream.of(names, groupsByPrefix.keySet(), platformByPrefix.keySet(),
+                pointsByName.keySet()).flatMap(Set::stream), dependents);
+        List<StartupCheck> checks = new ArrayList<>();
+        among(groupsByPrefix, groupsByPrefix.keySet())
+                .forEach(it -> checks.add(new MappingCheck(it, all, schema, config, validator)));
+        among(pointsByName, pointsByName.keySet()).forEach(it -> checks.add(new InjectionCheck(it, all, config)));
+        among(platformByPrefix, platformByPrefix.keySet())
+                .forEach(it -> checks.add(new PlatformMappingCheck(it, all, dependents, config)));
+        for (String name : names) {
+            dependents.rulesOf(name).forEach(it -> checks.add(new ExtensionValueCheck(name, it, all, config)));
+        }
+        dependents.steps().forEach(it -> checks.add(new ExtensionStepCheck(it, all, config)));
+        return checks;
+    }
+
     private void addChecksOfDependents(AffectedNames affected, List<StartupCheck> checks) {
         if (affected.indirect().isEmpty() && affected.revealed().isEmpty()) {
             return;

@@ -3,6 +3,7 @@ package io.quarkiverse.raftconfig.runtime.schema;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
@@ -11,6 +12,7 @@ import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.properties.state.HypotheticalState;
 import io.quarkiverse.raftconfig.rejection.CodedViolation;
 import io.smallrye.config.ConfigMappings.ConfigClass;
+import io.smallrye.config.ConfigValidator;
 import io.smallrye.config.SmallRyeConfigBuilder;
 
 /**
@@ -42,6 +44,21 @@ record PlatformMappingCheck(ConfigClass mapping, AffectedNames affected, Propert
         return List.of(affected.violation(setting,
                 (affected.isWritten(setting) ? "" : "changes " + PropertyName.printable(setting) + ", which then ")
                         + "can't be used by " + mapping.getType().getName() + ": it needs " + expected));
+    }
+
+    /**
+     * The settings that SmallRye Config finds missing or can't convert, in the state that is shown. It names them only in its
+     * messages, so the verdict must not depend on this.
+     */
+    Set<String> rejectedNames() {
+        Set<String> asked = new TreeSet<>();
+        try {
+            config.builder(config.listed(mapping.getPrefix()), ConfigValidator.EMPTY, asked::add).withMapping(mapping).build();
+            asked.clear();
+        } catch (RuntimeException e) {
+            asked.retainAll(List.of(String.valueOf(e.getMessage()).split("\\s+", -1)));
+        }
+        return asked;
     }
 
     /** Null if nothing is wrong. */

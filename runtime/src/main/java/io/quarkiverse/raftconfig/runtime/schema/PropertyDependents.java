@@ -222,6 +222,10 @@ public final class PropertyDependents {
                 .flatMap(it -> it.getValue().all().stream());
     }
 
+    List<RecordedStep> steps() {
+        return steps;
+    }
+
     /** @param name without a profile */
     List<RecordedStep> stepsReading(String name) {
         return steps.isEmpty() ? List.of() : steps.stream().filter(it -> it.inputs.contains(name)).toList();

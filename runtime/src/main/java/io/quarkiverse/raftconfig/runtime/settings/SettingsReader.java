@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.cluster.TimeLimits;
 import io.quarkiverse.raftconfig.runtime.source.ResolvedSource;
 import io.quarkus.runtime.LaunchMode;
 import io.quarkus.runtime.configuration.ConfigurationException;
@@ -44,6 +45,20 @@ public final class SettingsReader {
         var settings = mapped(context, RaftConfigSettings.class, "quarkus.raft-config", withElements(context, listed, names()));
         return new SettingsValidator(settings, context, launchMode, new SettingProblems())
                 .validated(seen(context, listed), ConfiguredSettingNames.among(listed));
+    }
+
+    /**
+     * For a process that starts no node, and so may lack the secrets and files for one. The result only says which stored
+     * properties the application reads.
+     *
+     * @throws ConfigurationException if a setting has the wrong type
+     */
+    public static ValidatedSettings readWithoutNode(ConfigSourceContext context) {
+        Set<String> listed = listed(context);
+        var settings = mapped(context, RaftConfigSettings.class, "quarkus.raft-config", withElements(context, listed, names()));
+        return new ValidatedSettings(LaunchMode.NORMAL, null, new TreeMap<>(), null, null, TlsSettings.onlyToken(settings),
+                null,
+                settings, Map.of(), ConfiguredSettingNames.among(listed), TimeLimits.PRODUCTION);
     }
 
     /** The names that the config sources list. Each call asks all of them. */

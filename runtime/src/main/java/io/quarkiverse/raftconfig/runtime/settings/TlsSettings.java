@@ -81,6 +81,14 @@ public final class TlsSettings {
                 settings.followers().sharedToken());
     }
 
+    /** Has only a valid token for one application, because that token gives the application its name. */
+    static PeerTls onlyToken(RaftConfigSettings settings) {
+        ApplicationToken token = settings.followToken().filter(ApplicationToken::hasPrefix)
+                .map(it -> parsed(it, ApplicationToken::parse, (_, _) -> {
+                })).orElse(null);
+        return new PeerTls(null, null, null, token, null, false, false, false);
+    }
+
     private static <T> @Nullable T parsed(String token, Function<String, T> parser, BiConsumer<String, String> problems) {
         try {
             return parser.apply(token);

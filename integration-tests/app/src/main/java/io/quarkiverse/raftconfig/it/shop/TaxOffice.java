@@ -11,8 +11,8 @@ import io.quarkus.arc.properties.IfBuildProperty;
 import io.quarkus.runtime.StartupEvent;
 
 /**
- * Only in the next version of the shop, which the profile {@code stages} builds for {@code FailedStartIT} and
- * {@code ReleaseIT}.
+ * Only in the next version of the shop, which the profile {@code stages} builds for {@code FailedStartIT},
+ * {@code ReleaseIT} and {@code ReleaseCheckIT}.
  */
 @Singleton
 @IfBuildProperty(name = "shop.next-version", stringValue = "true")
@@ -26,6 +26,10 @@ public class TaxOffice {
     @ConfigProperty(name = "tax.months", defaultValue = "3")
     @Max(12)
     int months;
+
+    @ConfigProperty(name = "tax.office", defaultValue = "Vienna")
+    @RegisteredOffice
+    String office = "";
 
     void open(@Observes StartupEvent opening, TaxedFees taxed) {
         LOG.infof("all %d fees have a tax code, and %d percent are due every %d months", taxed.fees().size(), vatRate, months);

@@ -15,7 +15,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.Property;
-import io.quarkiverse.raftconfig.properties.name.PropertyName;
+import io.quarkiverse.raftconfig.properties.name.DollarEscapes;
+import io.quarkiverse.raftconfig.properties.name.WithheldSecrets;
 import io.quarkiverse.raftconfig.rejection.ReasonCode;
 import io.quarkiverse.raftconfig.rest.http.Problem;
 
@@ -41,10 +42,6 @@ final class JavaProperties {
     /** Separates documents for Spring Boot. For others it is a comment, unless it continues a line. */
     private static final Pattern DOCUMENT = Pattern.compile("(?m)^(?<!\\\\[\r\n])(?<!\\\\\r\n)[#!]---[ \t]*$");
 
-    private static final String NOT_SHOWN = " is secret and not shown";
-    /** In an export, it is what {@code null} is in the other formats. */
-    private static final Pattern HIDDEN = Pattern.compile("(?m)^# (\\S{1," + PropertyName.BYTES_MAX + "})" + NOT_SHOWN + "$");
-
     static void rejectYaml(String text) {
         if (!EQUALS_SIGN.matcher(text).find() && YAML.matcher(text).find()) {
             throw Problem.invalid("body",
@@ -60,14 +57,12 @@ final class JavaProperties {
     }
 
     static void read(String text, FileValueCollector values) {
-        // A plain search is many times faster than that for a pattern, and most files have neither text.
+        // A plain search is many times faster than that for a pattern, and most files have no such text.
         (text.contains("---") ? DOCUMENT.splitAsStream(text) : Stream.of(text)).forEach(document -> {
             load(document, (name, value) -> add(name, value, values));
-            if (document.contains(NOT_SHOWN)) {
-                HIDDEN.matcher(document).results().forEach(it -> {
-                    add(it.group(1), null, values);
-                    values.markWithheld(it.group(1));
-                });
+            for (String secret : WithheldSecrets.in(document)) {
+                add(secret, null, values);
+                values.markWithheld(secret);
             }
             values.endDocument();
         });
@@ -103,7 +98,7 @@ final class JavaProperties {
         StringBuilder text = new StringBuilder();
         for (Property property : properties) {
             if (secret.test(property.name())) {
-                text.append("# ").append(property.name()).append(NOT_SHOWN).append('\n');
+                text.append(WithheldSecrets.comment(property.name())).append('\n');
             } else {
                 text.append(line(property));
             }

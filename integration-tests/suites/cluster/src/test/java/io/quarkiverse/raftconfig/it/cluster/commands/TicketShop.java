@@ -82,8 +82,10 @@ final class TicketShop implements AutoCloseable {
         NewProject.write(directory.resolve("src/main/resources/application.yaml"), FILE + inFile.indent(2));
     }
 
+    /** @param version such as {@code v2}, for the version 2.0.0 */
     void build(String version) throws IOException {
-        terminal.run("rm -rf target && ./mvnw -q package && cp -r target/quarkus-app " + version).success();
+        terminal.run("rm -rf target && ./mvnw -q package -Dquarkus.application.version=" + version.substring(1)
+                + ".0.0 && cp -r target/quarkus-app " + version).success();
     }
 
     /** With the variables that the terminal has now. */

@@ -218,7 +218,7 @@ class TutorialsIT {
             shop.watch();
 
             // when the release is prepared, but the tighter limit is forgotten
-            for (String change : List.of("Add a property", "Rename a property", "Change its type")) {
+            for (String change : List.of("Check the release", "Add a property", "Rename a property", "Change its type")) {
                 follow(release, change, terminal);
             }
             shop.stop(3);
@@ -230,6 +230,7 @@ class TutorialsIT {
             // then the status names it, and after the correction the release and its rollback keep all values
             follow(release, "If the new version does not start", terminal);
             follow(release, "Tighten a constraint", terminal);
+            follow(release, "Check again", terminal);
             shop.rollOut("v2");
             shop.assertAllAnswer(second);
             follow(release, "Roll out", terminal);
