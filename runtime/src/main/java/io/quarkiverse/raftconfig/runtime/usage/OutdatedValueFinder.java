@@ -217,8 +217,10 @@ public final class OutdatedValueFinder {
         }
         List<PropertyDeclaration> declared = schema.declarationsOf(keeping.name()).stream().filter(it -> !it.isExpression())
                 .toList();
+        // Quarkus has built its mappings during the start, so a later read of a setting was made by other code.
+        boolean mayReadLater = declared.size() == 1 && !(place.mapped() && place.has(DeclarationTrait.OPENED));
         boolean hasLastRead = !readers.holdsNames() && declared.stream().noneMatch(PropertyDeclaration::live)
-                && tracker.readsSinceStart(compared) <= (declared.size() == 1 ? 1 : 0);
+                && tracker.readsSinceStart(compared) <= (mayReadLater ? 1 : 0);
         return statesOf(place).stream().anyMatch(then -> differs(compared, then, hasLastRead, now));
     }
 
