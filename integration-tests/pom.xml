@@ -15,6 +15,7 @@
         <module>suites/stages</module>
         <module>suites/combinations</module>
         <module>suites/fuzzing</module>
+        <module>suites/settings</module>
         <module>app</module>
         <module>applications/orders</module>
         <module>applications/embedded</module>

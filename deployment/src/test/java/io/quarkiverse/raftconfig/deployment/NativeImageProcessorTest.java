@@ -33,6 +33,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import io.quarkiverse.raftconfig.LiveValue;
 import io.quarkiverse.raftconfig.compat.QuarkusCompat;
 import io.quarkiverse.raftconfig.runtime.schema.DeclaredValueValidator;
+import io.quarkiverse.raftconfig.runtime.schema.FixedSettings;
 import io.quarkiverse.raftconfig.runtime.schema.PropertyDeclaration;
 import io.quarkiverse.raftconfig.runtime.schema.Schema;
 import io.quarkiverse.raftconfig.runtime.schema.SchemaTextFormat;
@@ -124,7 +125,7 @@ class NativeImageProcessorTest {
 
     @Test
     void theSchemaIsRegistered() throws IOException {
-        assertThat(registered()).contains(SchemaTextFormat.RESOURCE);
+        assertThat(registered()).contains(SchemaTextFormat.RESOURCE, FixedSettings.RESOURCE);
     }
 
     private static List<String> names(Class<?>... classes) {

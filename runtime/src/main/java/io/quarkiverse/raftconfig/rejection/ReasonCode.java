@@ -41,17 +41,13 @@ public enum ReasonCode {
     NAME_NEEDS_QUOTES("needs quotes around the category: {name}"),
     NAME_RESERVED("is reserved for planned changes and proposals. Write {name} instead"),
     NAME_OF_PROPOSAL("is a part of a proposal"),
-    PROTECTED("is protected: a replicated value must not change the platform or the security of the "
-            + "application. quarkus.raft-config.names.protected lists the protected names, and can permit "
-            + "single ones"),
-    PROTECTED_SETTING("is protected: a replicated value must not change the platform or the security of the "
-            + "application. quarkus.raft-config.names.protected lists the protected names, and can permit "
-            + "single ones. Only the settings that the schema lists can be stored. With "
-            + "quarkus.raft-config.live it has those of REST clients, pools, caches and Fault Tolerance"),
-    PROTECTED_UNLESS_OPENED("is protected: a replicated value must not change the platform or the security of the "
-            + "application. quarkus.raft-config.names.protected lists the protected names, and can permit "
-            + "single ones. If its application opens it, set quarkus.raft-config.followers.settings=true on "
-            + "all members"),
+    PROTECTED("is protected: a replicated value must not change the platform or the security of the application. It can't "
+            + "be opened, so set it in the deployment. quarkus.raft-config.names.protected can permit single names, but "
+            + "never those of this extension"),
+    PROTECTED_SETTING("is protected: by default, a stored setting can only tune the application, and can't cut off the store. "
+            + "Check the name. If it is right, add its prefix to quarkus.raft-config.open, and build the application again"),
+    PROTECTED_UNLESS_OPENED("is protected. To store the settings of other applications, set "
+            + "quarkus.raft-config.followers.settings=true on all members"),
     PROTECTED_FOR_OTHERS("is protected. To store the settings of REST clients, pools and caches for other applications, "
             + "set quarkus.raft-config.followers.settings=true on all nodes with the HTTP API, and on all "
             + "members"),
@@ -62,7 +58,7 @@ public enum ReasonCode {
     MISSPELLED_SETTING("is protected, because the schema does not have it. Did you mean {didYouMean}?"),
     NO_SUCH_COMPONENT("is protected, because the application has no such client, pool, cache or method. Its schema "
             + "lists the settings"),
-    UNCONFIRMED_SETTING("is protected: no running instance has confirmed that quarkus.raft-config.open includes it. "
+    UNCONFIRMED_SETTING("is protected: no running instance has confirmed that it takes this setting from the store. "
             + "Write it while the application runs"),
     UNMAPPED_NAME("is not one of the properties below {prefix} that {declaredBy} maps{text}", "didYouMean"),
     MAP_NEEDS_ENTRIES("is a map of a @ConfigMapping, which ignores a map in one value. Write each entry as {name}.KEY"),

@@ -20,6 +20,7 @@ import io.quarkiverse.raftconfig.properties.name.EmbeddedPasswords;
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
 import io.quarkiverse.raftconfig.runtime.boot.EmbeddedNode;
+import io.quarkiverse.raftconfig.runtime.schema.DeclarationTrait;
 import io.quarkiverse.raftconfig.runtime.schema.DeclaredValueValidator;
 import io.quarkiverse.raftconfig.runtime.schema.PropertyDeclaration;
 import io.quarkiverse.raftconfig.runtime.source.LiveComponentRegistry;
@@ -111,11 +112,21 @@ public class DevUiProperties {
 
     /** Without a list or map that has no value as a whole, but only elements, and without elements that a whole hides. */
     private Stream<String> declared() {
-        List<String> names = deployed.names("").filter(it -> !usageReporter.overrideResolver().isHiddenByWhole(it)).toList();
+        List<String> names = deployed.names("").filter(it -> !usageReporter.overrideResolver().isHiddenByWhole(it))
+                .filter(it -> !isUntouchedSetting(it)).toList();
         Set<String> withElements = names.stream().map(it -> ParsedName.of(it).around()).collect(Collectors.toSet());
         return names.stream()
                 .filter(it -> usageReporter.schema().isSingle(it) || usageReporter.overrideResolver().value(it) != null
                         || !(usageReporter.schema().isMappedMap(it) || withElements.contains(it)));
+    }
+
+    /** Dozens of these would bury the application's own properties. */
+    private boolean isUntouchedSetting(String name) {
+        if (usageReporter.schema().declarationsOf(name).stream().noneMatch(it -> it.has(DeclarationTrait.TUNABLE))) {
+            return false;
+        }
+        OverrideResolver.Value value = usageReporter.overrideResolver().value(name);
+        return value == null || value.winner().ordinal() == Integer.MIN_VALUE;
     }
 
     private Row row(String name, ClientVisibleState state) {

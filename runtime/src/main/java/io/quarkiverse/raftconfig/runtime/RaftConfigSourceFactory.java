@@ -58,8 +58,9 @@ public final class RaftConfigSourceFactory implements ConfigSourceFactory {
             rehearse(context);
         }
         LaunchMode launchMode = isIntegrationTest ? LaunchMode.TEST : LaunchMode.current();
-        Schema schema = Schema.of(Thread.currentThread().getContextClassLoader());
+        Schema ofBuild = Schema.of(Thread.currentThread().getContextClassLoader());
         ValidatedSettings settings = SettingsReader.read(context, launchMode);
+        Schema schema = settings.isFollower() ? ofBuild : ofBuild.ofMember();
         DeclaredNames declared = schema.declaredNames(RecordKind::propertyOf, settings.application().orElse(null));
         StartSequence start = new StartSequence(StartSequence.startNode(settings, declared));
         RaftConfigHolder.set(start);

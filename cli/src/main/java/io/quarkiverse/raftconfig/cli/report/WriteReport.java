@@ -37,7 +37,7 @@ public record WriteReport(Remedies remedies, @Nullable String application, @Null
 
     /** All applications read these profiles. */
     private static final Pattern SHARED = Pattern.compile("(?s)(?:%(?:prod|dev|test)\\.|[^%]).*");
-    private static final Set<String> PROTECTED = Set.of("protected", "protected-setting");
+    private static final Set<String> PROTECTED = Set.of("protected", "protected-setting", "fixed-by-build");
     private static final String OTHERS_UNKNOWN = "This node lacks the changes of some applications from that time. "
             + "If the revision had any, they stay.";
     private static final String BY_ALL = "shared by all applications";

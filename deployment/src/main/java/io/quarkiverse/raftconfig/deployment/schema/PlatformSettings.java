@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
@@ -11,7 +12,9 @@ import org.jspecify.annotations.Nullable;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.name.SecuritySettings;
+import io.quarkiverse.raftconfig.properties.name.StorableSettings;
 import io.quarkiverse.raftconfig.runtime.schema.DeclarationTrait;
+import io.quarkiverse.raftconfig.runtime.schema.FixedSettings;
 import io.quarkiverse.raftconfig.runtime.schema.PropertyDeclaration;
 import io.quarkiverse.raftconfig.runtime.schema.Schema;
 import io.quarkiverse.raftconfig.runtime.schema.ValueType;
@@ -49,6 +52,48 @@ record PlatformSettings(ReadResult mappings, Set<String> artifacts, ConstraintTe
         return mappings.getAllMappings().stream().anyMatch(it -> ParsedName.isBelow(extension, it.getPrefix())
                 || (ParsedName.isBelow(it.getPrefix(), extension)
                         && it.getProperties().keySet().stream().anyMatch(known -> ParsedName.isBelow(extension, known))));
+    }
+
+    /**
+     * The {@link TunableSettings}, without those that have a declaration already.
+     *
+     * @param declared includes the settings that are opened or live
+     */
+    List<PropertyDeclaration> tunable(List<PropertyDeclaration> declared) {
+        Set<String> opened = declared.stream().filter(PropertyDeclaration::isBelowOpenedPrefix).map(PropertyDeclaration::name)
+                .collect(Collectors.toSet());
+        // The setting "live" declares these for each client, pool, cache or method, so that a wrong key is rejected.
+        Set<String> live = declared.stream().filter(it -> it.has(DeclarationTrait.SETTING))
+                .map(it -> Schema.extensionOf(it.name())).collect(Collectors.toSet());
+        return tunable(mappings.getRunTimeMappings(), constraints).filter(it -> !opened.contains(it.name()))
+                .filter(it -> !(StorableSettings.haveFormOf(it.name()) && live.contains(Schema.extensionOf(it.name()))))
+                .toList();
+    }
+
+    static Stream<PropertyDeclaration> tunable(List<ConfigClass> atRunTime, ConstraintTexts constraints) {
+        return atRunTime.stream()
+                .flatMap(it -> MappedDeclarations.ofMapping(it.getType(), it.getPrefix(), false, constraints).stream())
+                .flatMap(it -> Stream.ofNullable(TunableSettings.of(it)));
+    }
+
+    /** The content of {@link FixedSettings}. An extension without run-time settings needs only one declaration. */
+    List<PropertyDeclaration> phases() {
+        List<String> atRunTime = names(mappings.getRunTimeMappings()).toList();
+        Set<String> extensions = atRunTime.stream().map(Schema::extensionOf).collect(Collectors.toSet());
+        Stream<String> fixed = Stream.of(mappings.getBuildTimeMappings(), mappings.getBuildTimeRunTimeMappings())
+                .flatMap(PlatformSettings::names).map(name -> {
+                    String extension = Schema.extensionOf(name);
+                    return extensions.contains(extension) || extension.equals(name) ? name : extension + ".*";
+                });
+        return Stream.concat(atRunTime.stream().map(it -> text(it, "").with(DeclarationTrait.OPENED)),
+                fixed.distinct().map(it -> text(it, "").with(DeclarationTrait.FIXED)))
+                .filter(it -> SecuritySettings.mayBeOpened(it.name())).toList();
+    }
+
+    /** A list has the name of its elements, and its own. */
+    private static Stream<String> names(List<ConfigClass> classes) {
+        return classes.stream().flatMap(it -> it.getProperties().keySet().stream())
+                .flatMap(name -> Stream.of(name, name.replaceFirst("\\[\\*]$", ""))).distinct();
     }
 
     /** The settings below the {@code prefixes} in {@code quarkus.raft-config.open}. */

@@ -21,6 +21,7 @@ import io.quarkiverse.raftconfig.deployment.beans.LiveInjectionPoints;
 import io.quarkiverse.raftconfig.deployment.beans.LiveValueProcessor;
 import io.quarkiverse.raftconfig.deployment.beans.NonReloadableBeansBuildItem;
 import io.quarkiverse.raftconfig.runtime.schema.DeclarationTrait;
+import io.quarkiverse.raftconfig.runtime.schema.FixedSettings;
 import io.quarkiverse.raftconfig.runtime.schema.MappingRoot;
 import io.quarkiverse.raftconfig.runtime.schema.PropertyDeclaration;
 import io.quarkiverse.raftconfig.runtime.schema.SchemaTextFormat;
@@ -105,11 +106,14 @@ public final class SchemaProcessor {
         declarations.removeIf(isOfPlatform);
         platform.libraries().forEach(declarations::add);
         declarations.addAll(platform.opened(config.open().orElse(List.of())));
+        declarations.addAll(platform.tunable(declarations));
         roots.removeIf(it -> (it.prefix() + ".").startsWith(PLATFORM));
         List<PropertyDeclaration> withListings = Stream.concat(declarations.stream(), listings(index.getIndex())).toList();
         resources.produce(new GeneratedResourceBuildItem(SchemaTextFormat.RESOURCE,
                 SchemaTextFormat.write(roots, withListings).getBytes(StandardCharsets.UTF_8)));
-        images.produce(new NativeImageResourceBuildItem(SchemaTextFormat.RESOURCE));
+        resources.produce(new GeneratedResourceBuildItem(FixedSettings.RESOURCE,
+                SchemaTextFormat.write(List.of(), platform.phases()).getBytes(StandardCharsets.UTF_8)));
+        images.produce(new NativeImageResourceBuildItem(SchemaTextFormat.RESOURCE, FixedSettings.RESOURCE));
         return new SchemaBuildItem(roots, declarations);
     }
 

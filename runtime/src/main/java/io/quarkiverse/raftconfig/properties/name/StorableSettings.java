@@ -29,12 +29,6 @@ public interface StorableSettings {
      */
     List<Setting> settingsOf(String name);
 
-    /** Whether {@code name} belongs to an extension of which some builds have such settings. */
-    static boolean couldInclude(String name) {
-        return Stream.of("quarkus.rest-client.", "quarkus.datasource.", "quarkus.cache.", "quarkus.fault-tolerance.")
-                .anyMatch(ParsedName.of(name).bare()::startsWith);
-    }
-
     /**
      * @param names all of its own
      * @param defaults the names that count if none of its own has a value. Other settings may have them too

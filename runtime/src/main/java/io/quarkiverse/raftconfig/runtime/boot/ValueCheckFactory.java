@@ -23,6 +23,7 @@ import io.quarkiverse.raftconfig.runtime.checks.CheckRequestEvaluator;
 import io.quarkiverse.raftconfig.runtime.checks.LocalValueChecks;
 import io.quarkiverse.raftconfig.runtime.schema.DeclarationTrait;
 import io.quarkiverse.raftconfig.runtime.schema.DeclaredValueValidator;
+import io.quarkiverse.raftconfig.runtime.schema.FixedSettings;
 import io.quarkiverse.raftconfig.runtime.schema.HypotheticalConfig;
 import io.quarkiverse.raftconfig.runtime.schema.NextStartSimulator;
 import io.quarkiverse.raftconfig.runtime.schema.PropertyDeclaration;
@@ -53,7 +54,7 @@ public record ValueCheckFactory(Fleet fleet, ValidatedSettings settings, SmallRy
         boolean storesSettingsOfFollowers = settings.mapping().followers().settings();
         // These settings show that several applications share the store, even while the others are down.
         boolean isShared = settings.application().isPresent() || storesSettingsOfFollowers;
-        return new LocalValueChecks(schema, usage.usageAnalyzer(), values,
+        return new LocalValueChecks(schema, new FixedSettings(classes), usage.usageAnalyzer(), values,
                 new NextStartSimulator(schema, dependents, hypothetical, values, new MappingValidator(() -> validator)),
                 usage.outdatedValueFinder().waiting(),
                 profile -> isShared || fleet.knownApplications().isProfileOfAnother(profile), storesSettingsOfFollowers,
@@ -87,7 +88,8 @@ public record ValueCheckFactory(Fleet fleet, ValidatedSettings settings, SmallRy
     /** The first check creates the validator and loads many classes, which can take longer than a member waits. */
     void warmUp(Supplier<DecryptedState> state) {
         List<Change> removals = Stream
-                .<Predicate<PropertyDeclaration>> of(PropertyDeclaration::mapped, it -> it.has(DeclarationTrait.SETTING))
+                .<Predicate<PropertyDeclaration>> of(it -> it.mapped() && !it.has(DeclarationTrait.TUNABLE),
+                        it -> it.has(DeclarationTrait.SETTING))
                 .flatMap(kind -> usage.schema().declarations().stream().filter(kind).limit(1))
                 .map(it -> new Change(Schema.withoutWildcards(it.name()), null, Expectation.none())).toList();
         try {

@@ -54,8 +54,8 @@ public record CheckRequestEvaluator(CheckRequest checkRequest, LocalValueChecks 
         boolean showsDeployed, List<String> live) {
 
     private static final String PROTECTED = "is protected, so the application does not read it from the store. A setting of "
-            + "Quarkus needs a build with quarkus.raft-config.live. Security settings and the names in "
-            + "quarkus.raft-config.names.protected are always protected";
+            + "Quarkus needs a build with quarkus.raft-config.live or quarkus.raft-config.open. Security settings and the "
+            + "names in quarkus.raft-config.names.protected are always protected";
     private static final String NOT_OPENED = "is a setting that the application does not read from the store. Check the name. "
             + "If it is right, add its prefix to quarkus.raft-config.open and build the application again";
 

@@ -21,6 +21,7 @@ import io.quarkiverse.raftconfig.rejection.CodedReason;
 import io.quarkiverse.raftconfig.rejection.CodedViolation;
 import io.quarkiverse.raftconfig.rejection.ReasonCode;
 import io.quarkiverse.raftconfig.runtime.schema.DeclaredValueValidator;
+import io.quarkiverse.raftconfig.runtime.schema.FixedSettings;
 import io.quarkiverse.raftconfig.runtime.schema.NextStartSimulator;
 import io.quarkiverse.raftconfig.runtime.schema.Schema;
 import io.quarkiverse.raftconfig.runtime.usage.PropertyUsageAnalyzer;
@@ -33,8 +34,8 @@ import io.quarkiverse.raftconfig.writes.rules.Rehearser;
  *
  * @param isProfileOfAnother for a profile that is not active here, whether it stands for another application
  */
-public record LocalValueChecks(Schema schema, PropertyUsageAnalyzer usageAnalyzer, DeclaredValueValidator values,
-        NextStartSimulator nextStart, WaitingNames waiting,
+public record LocalValueChecks(Schema schema, FixedSettings fixed, PropertyUsageAnalyzer usageAnalyzer,
+        DeclaredValueValidator values, NextStartSimulator nextStart, WaitingNames waiting,
         Predicate<String> isProfileOfAnother, boolean storesSettingsOfOthers,
         Rehearser.Both rehearsers) implements ApplicationChecks {
     @Override
@@ -91,10 +92,10 @@ public record LocalValueChecks(Schema schema, PropertyUsageAnalyzer usageAnalyze
     public @Nullable CodedReason whyProtected(String name) {
         if (!SecuritySettings.mayBeOpened(name)) {
             return null;
-        } else if (schema.isFixed(name)) {
+        } else if (schema.isFixed(name) || (!schema.isOpened(name) && fixed.include(name))) {
             return ReasonCode.FIXED_BY_BUILD.of();
         } else if (schema.isOpened(name)) {
-            return usageAnalyzer.canBeStored(name) ? ReasonCode.NEEDS_APPLICATION.of() : null;
+            return usageAnalyzer.canBeOwn(name) ? ReasonCode.NEEDS_APPLICATION.of() : null;
         } else if (!schema.declarationsOf(name).isEmpty()) {
             return null;
         }

@@ -32,8 +32,14 @@ public enum DeclarationTrait {
     DEFAULT,
     /** Of a setting of Quarkus: lists for people show another of its names. */
     OTHER_NAME,
-    /** Of a setting below a prefix in {@code quarkus.raft-config.open}. Quarkus reads it at the start. */
+    /**
+     * Of a setting that is {@link #TUNABLE}, or below a prefix in {@code quarkus.raft-config.open}. It is read at the start.
+     */
     OPENED,
+    /** Of a setting that each application opens, such as a timeout or the size of a pool. */
+    TUNABLE,
+    /** Of a {@link #TUNABLE} setting that a member does not open, because a wrong value could prevent its own undo. */
+    ONLY_FOLLOWERS,
     /** As {@link #OPENED}, but the build has fixed it. */
     FIXED,
     /** Its converter checks flags, also those of other applications. It declares no property. */

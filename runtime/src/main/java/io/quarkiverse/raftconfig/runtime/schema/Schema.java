@@ -3,10 +3,7 @@ package io.quarkiverse.raftconfig.runtime.schema;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.math.BigDecimal;
-import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -16,9 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalDouble;
-import java.util.OptionalInt;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -27,7 +21,6 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.fleet.checks.model.ChangeEffect;
-import io.quarkiverse.raftconfig.properties.command.RequestFingerprint;
 import io.quarkiverse.raftconfig.properties.name.DeclaredNames;
 import io.quarkiverse.raftconfig.properties.name.FeatureFlags;
 import io.quarkiverse.raftconfig.properties.name.LogLevelNames;
@@ -36,20 +29,18 @@ import io.quarkiverse.raftconfig.properties.name.ParsedName;
 
 /** All properties that this build of the application declares. Immutable. */
 public final class Schema {
-    private static final Set<String> NUMBERS_AND_SWITCHES = Stream.concat(
-            Stream.of("boolean", "byte", "short", "int", "long", "float", "double",
-                    "io.quarkus.runtime.configuration.MemorySize"),
-            Stream.of(Boolean.class, Byte.class, Short.class, Integer.class, Long.class, Float.class, Double.class,
-                    BigInteger.class, BigDecimal.class, OptionalInt.class, OptionalLong.class, OptionalDouble.class,
-                    Duration.class).map(Class::getName))
-            .collect(Collectors.toUnmodifiableSet());
+    private static final String QUARKUS = "quarkus.";
 
     private final String fingerprint;
     private final List<MappingRoot> roots;
     private final List<MappingRoot> mappings;
+    /** Also those that declare no property. */
+    private final List<PropertyDeclaration> all;
     private final List<PropertyDeclaration> declarations;
     private final Map<String, List<PropertyDeclaration>> byName = new HashMap<>();
     private final List<Wild> wild = new ArrayList<>();
+    /** Whether one of {@link #wild} can match a name outside of {@code quarkus}. */
+    private final boolean hasOwnWild;
     private final boolean declaresMaps;
     private final boolean declaresSecrets;
     private final boolean declaresSettings;
@@ -64,7 +55,8 @@ public final class Schema {
     private record Wild(NamePattern pattern, PropertyDeclaration declaration) {
     }
 
-    Schema(String text, List<MappingRoot> roots, List<PropertyDeclaration> all) {
+    Schema(String fingerprint, List<MappingRoot> roots, List<PropertyDeclaration> all) {
+        this.all = all;
         List<PropertyDeclaration> declarations = all.stream()
                 .filter(it -> !it.has(DeclarationTrait.LIBRARY) && !it.has(DeclarationTrait.FLAG_CHECK)
                         && !it.has(DeclarationTrait.LISTING))
@@ -73,9 +65,9 @@ public final class Schema {
         this.flagCheck = all.stream().filter(it -> it.has(DeclarationTrait.FLAG_CHECK)).findFirst().orElse(null);
         this.libraries = all.stream().filter(it -> it.has(DeclarationTrait.LIBRARY)).map(PropertyDeclaration::name).toList();
         this.opensSettings = all.stream().anyMatch(PropertyDeclaration::isBelowOpenedPrefix);
-        this.ownPrefixes = all.stream().filter(it -> it.has(DeclarationTrait.INJECTED) && it.name().startsWith("quarkus."))
+        this.ownPrefixes = all.stream().filter(it -> it.has(DeclarationTrait.INJECTED) && it.name().startsWith(QUARKUS))
                 .map(it -> extensionOf(it.name())).collect(Collectors.toSet());
-        this.fingerprint = RequestFingerprint.sha256(text.getBytes(StandardCharsets.UTF_8));
+        this.fingerprint = fingerprint;
         this.roots = List.copyOf(roots);
         this.mappings = roots.stream().filter(it -> !it.isClass()).toList();
         this.declarations = List.copyOf(declarations);
@@ -92,16 +84,26 @@ public final class Schema {
         }
         byName.replaceAll((name, places) -> List.copyOf(places));
         this.declaresSettings = hasSettings;
+        this.hasOwnWild = wild.stream().anyMatch(it -> !it.declaration.name().startsWith(QUARKUS));
     }
 
     /** The schema that the build has added to the application; empty if there is none. */
     public static Schema of(ClassLoader application) {
-        try (InputStream text = application.getResourceAsStream(SchemaTextFormat.RESOURCE)) {
+        return of(application, SchemaTextFormat.RESOURCE);
+    }
+
+    static Schema of(ClassLoader application, String resource) {
+        try (InputStream text = application.getResourceAsStream(resource)) {
             return SchemaTextFormat.read(text == null ? SchemaTextFormat.write(List.of(), List.of())
                     : new String(text.readAllBytes(), StandardCharsets.UTF_8));
         } catch (IOException e) {
-            throw new UncheckedIOException("reading " + SchemaTextFormat.RESOURCE, e);
+            throw new UncheckedIOException("reading " + resource, e);
         }
+    }
+
+    /** Without the settings that only followers open. The fingerprint stays that of the build. */
+    public Schema ofMember() {
+        return new Schema(fingerprint, roots, all.stream().filter(it -> !it.has(DeclarationTrait.ONLY_FOLLOWERS)).toList());
     }
 
     /** The SHA-256 of its text, in hexadecimal. It is equal for builds with equal declarations. */
@@ -132,10 +134,12 @@ public final class Schema {
     /** @param name with or without a profile in front; or as it is declared, with wildcards */
     public List<PropertyDeclaration> declarationsOf(String name) {
         String plain = ParsedName.of(name).withoutProfile();
-        if (wild.isEmpty() && !opensSettings) {
-            return byName.getOrDefault(plain, List.of());
+        List<PropertyDeclaration> exact = byName.getOrDefault(plain, List.of());
+        // Each build opens settings of Quarkus, which must not slow down the application's own names.
+        if (!hasOwnWild && !plain.startsWith(QUARKUS)) {
+            return exact;
         }
-        List<PropertyDeclaration> found = new ArrayList<>(byName.getOrDefault(plain, List.of()));
+        List<PropertyDeclaration> found = new ArrayList<>(exact);
         ParsedName parsed = ParsedName.of(plain);
         for (Wild it : wild) {
             if (it.pattern.matches(parsed) || it.declaration.name().equals(plain)) {
@@ -150,7 +154,7 @@ public final class Schema {
         return found;
     }
 
-    /** Whether {@code name} is a run-time setting below an opened prefix. */
+    /** Whether {@code name} is a run-time setting that is tunable, or below an opened prefix. */
     public boolean isOpened(String name) {
         return phaseOf(name) == DeclarationTrait.OPENED;
     }
@@ -162,8 +166,9 @@ public final class Schema {
 
     /** The declaration with the longest literal part decides: the star of a map also matches other settings. */
     private @Nullable DeclarationTrait phaseOf(String name) {
-        return !opensSettings ? null
-                : declarationsOf(name).stream().filter(PropertyDeclaration::isBelowOpenedPrefix)
+        List<PropertyDeclaration> found = opensSettings ? declarationsOf(name) : List.of();
+        return found.isEmpty() ? null
+                : found.stream().filter(PropertyDeclaration::isBelowOpenedPrefix)
                         .max(Comparator.<PropertyDeclaration> comparingInt(it -> it.name().replace(".*", "").length())
                                 .thenComparing(it -> it.has(DeclarationTrait.FIXED)))
                         .map(it -> it.has(DeclarationTrait.FIXED) ? DeclarationTrait.FIXED : DeclarationTrait.OPENED)
@@ -182,7 +187,7 @@ public final class Schema {
 
     /** Whether Quarkus or a library may read {@code name}, although it is not declared. */
     public boolean isOfPlatform(String name) {
-        if (name.startsWith("quarkus.")) {
+        if (name.startsWith(QUARKUS)) {
             return ownPrefixes.stream().noneMatch(prefix -> ParsedName.isBelow(prefix, name));
         }
         return !libraries.isEmpty()
@@ -191,7 +196,7 @@ public final class Schema {
 
     /** The beginnings of the names that may be {@link #isOfPlatform of the platform}. */
     public Stream<String> platformPrefixes() {
-        return Stream.concat(Stream.of("quarkus."), libraries.stream());
+        return Stream.concat(Stream.of(QUARKUS), libraries.stream());
     }
 
     /** {@code quarkus.http} for {@code quarkus.http.port}. */
@@ -325,7 +330,7 @@ public final class Schema {
     /** Whether all places that declare {@code name} declare a number, a duration, a size or a boolean. */
     public boolean isNumberOrSwitch(String name) {
         List<PropertyDeclaration> found = declarationsOf(name);
-        return !found.isEmpty() && found.stream().allMatch(it -> NUMBERS_AND_SWITCHES.contains(it.type().toString()));
+        return !found.isEmpty() && found.stream().allMatch(it -> it.type().isNumber() || it.type().isBoolean());
     }
 
     /** A name with another profile may belong to an application that lacks these declarations, and keeps a secret there. */

@@ -1,5 +1,6 @@
 package io.quarkiverse.raftconfig.runtime.schema;
 
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -7,6 +8,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.quarkiverse.raftconfig.fleet.checks.model.ChangeEffect;
+import io.quarkiverse.raftconfig.properties.command.RequestFingerprint;
 
 /**
  * The text format of the schema in the application: a line for each mapping, class and declaration, sorted, with fields
@@ -73,7 +75,7 @@ public final class SchemaTextFormat {
                 declarations.add(declaration(fields));
             }
         }
-        return new Schema(text, roots, declarations);
+        return new Schema(RequestFingerprint.sha256(text.getBytes(StandardCharsets.UTF_8)), roots, declarations);
     }
 
     private static PropertyDeclaration declaration(List<String> fields) {

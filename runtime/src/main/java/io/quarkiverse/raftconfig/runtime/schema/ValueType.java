@@ -6,8 +6,14 @@ import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.lang.reflect.TypeVariable;
 import java.lang.reflect.WildcardType;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalDouble;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -22,6 +28,12 @@ import io.quarkus.arc.impl.ParameterizedTypeImpl;
  */
 public record ValueType(String raw, List<ValueType> arguments) {
     private static final Set<String> COLLECTIONS = Set.of("java.util.List", "java.util.Set", "java.util.Map");
+    private static final Set<String> NUMBERS = Stream.concat(
+            Stream.of("byte", "short", "int", "long", "float", "double", "io.quarkus.runtime.configuration.MemorySize"),
+            Stream.of(Byte.class, Short.class, Integer.class, Long.class, Float.class, Double.class, BigInteger.class,
+                    BigDecimal.class, OptionalInt.class, OptionalLong.class, OptionalDouble.class, Duration.class)
+                    .map(Class::getName))
+            .collect(Collectors.toUnmodifiableSet());
 
     public ValueType {
         arguments = List.copyOf(arguments);
@@ -75,10 +87,18 @@ public record ValueType(String raw, List<ValueType> arguments) {
         return isArray() || COLLECTIONS.contains(raw) || arguments.stream().anyMatch(ValueType::hasSeveral);
     }
 
+    /** Whether it is a number, a duration or a size. */
+    public boolean isNumber() {
+        return NUMBERS.contains(raw);
+    }
+
+    boolean isBoolean() {
+        return is(boolean.class) || is(Boolean.class);
+    }
+
     /** Whether it is or contains a boolean. */
     boolean hasBoolean() {
-        return isArray() ? element().hasBoolean()
-                : is(boolean.class) || is(Boolean.class) || arguments.stream().anyMatch(ValueType::hasBoolean);
+        return isArray() ? element().hasBoolean() : isBoolean() || arguments.stream().anyMatch(ValueType::hasBoolean);
     }
 
     public boolean isArray() {

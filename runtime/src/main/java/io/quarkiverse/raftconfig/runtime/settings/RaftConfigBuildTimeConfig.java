@@ -39,7 +39,7 @@ public interface RaftConfigBuildTimeConfig {
      * `quarkus.datasource,quarkus.otel,kafka`. They take effect at the next start. A writer of these settings has the power
      * of someone who edits that part of the deployed configuration. Authentication, TLS, logging and this extension stay
      * protected.
-     * CORS opens only if a prefix names it.
+     * CORS opens only if a prefix names it. Most timeouts, sizes and limits can be stored without this setting.
      */
     @ConfigDocDefault("none")
     Optional<List<String>> open();

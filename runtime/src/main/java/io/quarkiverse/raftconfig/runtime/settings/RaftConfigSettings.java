@@ -262,9 +262,9 @@ public interface RaftConfigSettings {
         Optional<List<String>> write();
 
         /**
-         * Whether this node stores the settings of REST clients, pools, caches and Fault Tolerance for other applications, such
-         * as `%orders.quarkus.rest-client.bank.url`, and those that they list in `open`. Only an application that is built with
-         * `live` or `open` uses them. A list in `names.protected` still applies. Set the same on all members.
+         * Whether this node stores settings of Quarkus for other applications, such as `%orders.quarkus.http.idle-timeout`.
+         * An application uses only those that tune it, and those that its build allows with `live` or `open`. A list in
+         * `names.protected` still applies. Set the same on all members.
          */
         @WithDefault("false")
         boolean settings();
@@ -439,8 +439,8 @@ public interface RaftConfigSettings {
          * `quarkus.security.users.embedded.roles.sam=${sam.roles}`. Administrators may write log levels, such as
          * `quarkus.log.level` and `quarkus.log.category."com.acme".level`, and names to which settings of logging refer:
          * `LOG_LEVEL` in `quarkus.log.level=${LOG_LEVEL:INFO}`. `!LOG_LEVEL` permits it to everyone who may write it.
-         * The default does not protect the settings that `quarkus.raft-config.live` or `open` lets you store. A list of your
-         * own does, if it has one of their names, or `quarkus.*`.
+         * The default does not protect the settings that tune an application, nor those that `quarkus.raft-config.live` or
+         * `open` lets you store. A list of your own does, if it has one of their names, or `quarkus.*`.
          */
         @WithName("protected")
         @ConfigDocDefault("quarkus.*, mp.*, smallrye.*, java.*, javax.*, jakarta.*, jdk.*, sun.*, io.netty.*, vertx.*, "

@@ -219,6 +219,11 @@ public final class PropertyUsageAnalyzer {
         return names.canBeStored(name);
     }
 
+    /** As {@link #canBeStored} for a setting, if the application had a name. */
+    public boolean canBeOwn(String name) {
+        return names.canBeStored(name) || names.isStorableForOthers(name);
+    }
+
     /** Whether {@code name} is for a profile that this instance does not have, so that it ignores the value. */
     public boolean isOfInactiveProfile(String name) {
         String profile = ParsedName.of(name).profile();

@@ -219,7 +219,7 @@ public record WriteValidator(WriteLimits limits, ApplicationChecks values, Secre
             } else if (needsConfirmation(change.name()) && names().isStorableForOthers(change.name())) {
                 return ReasonCode.PROTECTED_UNLESS_OPENED.of();
             }
-            return StorableSettings.couldInclude(change.name()) ? ReasonCode.PROTECTED_SETTING.of() : ReasonCode.PROTECTED.of();
+            return names().isStorableForOthers(change.name()) ? ReasonCode.PROTECTED_SETTING.of() : ReasonCode.PROTECTED.of();
         }
         return problem;
     }

@@ -4723,16 +4723,16 @@ components:
         | `name-needs-quotes` | `name` | The category of a log level needs quotes, as in `name`. |
         | `name-reserved` | `name` | The store uses this name for a plan or a proposal of `name`. |
         | `name-of-proposal` | | The name belongs to a proposal. |
-        | `protected` | | `names.protected` has the name. |
-        | `protected-setting` | | The name is a setting of Quarkus that the schema does not list. |
-        | `protected-unless-opened` | | Another application may open this setting, but `followers.settings` is not set. |
+        | `protected` | | `names.protected` has the name, and `quarkus.raft-config.open` can't open it. |
+        | `protected-setting` | | The schema does not list this setting. `quarkus.raft-config.open` can add it. |
+        | `protected-unless-opened` | | Another application may use this setting, but `followers.settings` is not set. |
         | `protected-for-others` | | The name is a setting of another application, and `followers.settings` is not set. |
         | `protected-by-reference` | `setting`, `name` | The security setting `setting` refers to `name`. |
         | `fixed-by-build` | | The build has fixed the setting. |
         | `needs-application` | | The setting can't be shared between applications. |
         | `misspelled-setting` | `didYouMean` | The schema lacks the setting, but has a similar one. |
         | `no-such-component` | | The application has no such client, pool, cache or method. |
-        | `unconfirmed-setting` | | No running instance has confirmed that its application opens the setting. |
+        | `unconfirmed-setting` | | No running instance has confirmed that its application takes the setting from the store. |
         | `unmapped-name` | `prefix`, `declaredBy`, `didYouMean`? | The mapping with this `prefix` has no such property. |
         | `map-needs-entries` | `name` | A mapping reads the map `name` only by entry. |
         | `element-of-one-value` | `name` | The list or map `name` is stored as one value, whose other elements would be lost. |

@@ -17,7 +17,6 @@ import static org.hamcrest.Matchers.hasItem;
 import static org.hamcrest.Matchers.hasItems;
 import static org.hamcrest.Matchers.hasSize;
 import static org.hamcrest.Matchers.not;
-import static org.hamcrest.Matchers.startsWith;
 
 import java.time.Duration;
 import java.util.List;
@@ -282,7 +281,7 @@ class SchemaApiTest {
         String fingerprint = when().get(API + "schema").then().statusCode(200).contentType("application/json")
                 .body("fingerprint.length()", equalTo(64))
                 .body("mappings.prefix", hasItems("terms", "early")).body("mappings.prefix", not(hasItem("limits")))
-                .body("declarations.name", not(hasItem(startsWith("quarkus."))))
+                .body("declarations.name", not(hasItem("quarkus.http.port")))
                 .body("declarations.find { it.name == 'prices.percent' }.type", equalTo("int"))
                 .body("declarations.find { it.name == 'prices.percent' }.constraints", contains("@Max(value=100)"))
                 .body("declarations.find { it.name == 'prices.percent' }.constraintDetails",

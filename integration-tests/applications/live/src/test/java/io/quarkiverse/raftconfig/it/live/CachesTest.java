@@ -96,8 +96,8 @@ class CachesTest {
         API.put("quarkus.cache.caffeine.expire-after-write", "-5s").expect(422);
         API.put("quarkus.cache.caffeine.maximum-size", "").expect(422);
         assertThat(API.put("quarkus.cache.caffeine.\"rates\".maximum-size", "5").expect(422).body()).contains("with quotes");
-        for (String name : List.of("enabled", "caffeine.prices.initial-capacity", "caffeine.pirces.maximum-size")) {
-            assertThat(API.put("quarkus.cache." + name, "1").expect(422).body()).contains("is protected");
-        }
+        assertThat(API.put("quarkus.cache.caffeine.pirces.maximum-size", "1").expect(422).body()).contains("is protected");
+        assertThat(API.put("quarkus.cache.caffeine.prices.metrics-enabled", "true").expect(422).body())
+                .contains("is protected");
     }
 }

@@ -110,9 +110,8 @@ class PoolsTest {
     }
 
     @Test
-    void allOtherSettingsOfDataSourcesStayProtected() {
-        for (String name : List.of("jdbc.url", "password", "jdbc.max-lifetime", "jdbc.new-connection-sql",
-                "other.jdbc.max-size")) {
+    void theAddressAndTheLoginOfADataSourceStayProtected() {
+        for (String name : List.of("jdbc.url", "password", "jdbc.new-connection-sql", "other.jdbc.max-size")) {
             assertThat(API.put("quarkus.datasource." + name, "1").expect(422).body()).contains("is protected");
         }
     }

@@ -803,9 +803,9 @@ export const texts = {
             'must consist of segments of [A-Za-z0-9_/:@$+-] or "quoted" segments, separated by dots. A segment may have an index such as [0], and the name may begin with %profile. The character at position {position} is not allowed',
         'reason.name-needs-quotes': 'needs quotes around the category: {name}',
         'reason.protected':
-            'is protected: a replicated value must not change the platform or the security of the application. quarkus.raft-config.names.protected lists the protected names, and can permit single ones',
+            'is protected: a replicated value must not change the platform or the security of the application. It can’t be opened, so set it in the deployment. quarkus.raft-config.names.protected can permit single names, but never those of this extension',
         'reason.protected-setting':
-            'is protected: a replicated value must not change the platform or the security of the application. quarkus.raft-config.names.protected lists the protected names, and can permit single ones. With quarkus.raft-config.live in the build, some settings of REST clients, pools, caches and guarded methods can be changed. The list of properties shows them',
+            'is protected: by default, a stored setting can only tune the application, and can’t cut off the store. Check the name. If it is right, add its prefix to quarkus.raft-config.open, and build the application again',
         'reason.misspelled-setting': 'is not a setting that can be changed. Did you mean {didYouMean}?',
         'reason.fixed-by-build': 'is fixed by the build. Change it in application.properties, and build the application again',
         'reason.needs-application': 'can only be stored for one application',
@@ -1692,9 +1692,9 @@ export const texts = {
             'muss aus Segmenten mit [A-Za-z0-9_/:@$+-] oder Segmenten in "Anführungszeichen" bestehen, mit Punkten dazwischen. Ein Segment darf einen Index wie [0] haben, und am Anfang darf %profil stehen. Das Zeichen an Stelle {position} ist nicht erlaubt',
         'reason.name-needs-quotes': 'braucht Anführungszeichen um die Kategorie: {name}',
         'reason.protected':
-            'ist geschützt: Ein replizierter Wert darf weder die Plattform noch die Sicherheit der Anwendung ändern. quarkus.raft-config.names.protected nennt die geschützten Namen und kann einzelne erlauben',
+            'ist geschützt: Ein replizierter Wert darf weder die Plattform noch die Sicherheit der Anwendung ändern. Der Name lässt sich nicht öffnen, setze ihn also im Deployment. quarkus.raft-config.names.protected kann einzelne Namen erlauben, aber nie die dieser Erweiterung',
         'reason.protected-setting':
-            'ist geschützt: Ein replizierter Wert darf weder die Plattform noch die Sicherheit der Anwendung ändern. quarkus.raft-config.names.protected nennt die geschützten Namen und kann einzelne erlauben. Mit quarkus.raft-config.live im Build lassen sich einige Einstellungen von REST-Clients, Pools, Caches und abgesicherten Methoden ändern. Die Liste der Werte zeigt sie',
+            'ist geschützt: Ohne Weiteres darf eine gespeicherte Einstellung die Anwendung nur abstimmen und den Store nicht unerreichbar machen. Prüfe den Namen. Wenn er stimmt, trage sein Präfix in quarkus.raft-config.open ein und baue die Anwendung neu',
         'reason.misspelled-setting': 'ist keine Einstellung, die sich ändern lässt. Meinst du {didYouMean}?',
         'reason.fixed-by-build':
             'ist durch den Build festgelegt. Ändere es in application.properties und baue die Anwendung neu',

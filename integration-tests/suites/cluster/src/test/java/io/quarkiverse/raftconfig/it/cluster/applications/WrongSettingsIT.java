@@ -31,6 +31,9 @@ class WrongSettingsIT {
 
     private static final String SETTING = SharedStore.SETTING;
     private static final int COUNT = Integer.getInteger("cluster.settings", 50);
+    /** As in the {@code application.properties} of the application. */
+    private static final List<String> OPENED = List.of("quarkus.datasource.", "quarkus.http.limits.", "quarkus.thread-pool.",
+            "quarkus.vertx.", "quarkus.scheduler.");
     private static final List<String> WRONG_VALUES = List.of("-1", "0", "no such thing", "99999999999");
     /** "What no check can know" in {@code docs/reference/checks.md} has the kind of each. */
     private static final Set<String> NOT_CHECKED = Set.of(
@@ -82,7 +85,9 @@ class WrongSettingsIT {
         List<String> names = new ArrayList<>(schema.path("declarations").valueStream()
                 .filter(it -> it.path("effect").asText().equals("restart")
                         && it.path("declaredBy").asText().contains("io.quarkus."))
-                .map(it -> it.path("name").asText()).filter(name -> !name.contains("*")).distinct().sorted().toList());
+                .map(it -> it.path("name").asText())
+                .filter(name -> !name.contains("*") && OPENED.stream().anyMatch(name::startsWith))
+                .distinct().sorted().toList());
         assertThat(names).hasSizeGreaterThan(COUNT);
         Random random = new Random(1);
         Collections.shuffle(names, random);
