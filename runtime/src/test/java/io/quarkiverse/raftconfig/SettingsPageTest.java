@@ -31,7 +31,7 @@ class SettingsPageTest {
     private static final Set<String> NOT_FOR_USERS = Set.of("design", "contributing", "formats.md");
     private static final Set<String> GENERATED_PAGES = Set.of(NAME, "reference/http-api.md", "reference/command-options.md");
     /** These words are also parameters, fields or values of the HTTP API. */
-    private static final Set<String> AMBIGUOUS = Set.of("application", "enabled", "live", "open");
+    private static final Set<String> AMBIGUOUS = Set.of("application", "embedded", "enabled", "live", "open");
 
     @Test
     @DisabledIfSystemProperty(named = "quickly", matches = ".*", disabledReason = "A quick build does not read the Javadoc.")

@@ -17,6 +17,7 @@ import io.quarkiverse.raftconfig.cli.client.CommandFailure;
 import io.quarkiverse.raftconfig.cli.client.Json;
 import io.quarkiverse.raftconfig.cli.client.Received;
 import io.quarkiverse.raftconfig.cli.client.Request;
+import io.quarkiverse.raftconfig.cli.report.OwnNames;
 import io.quarkiverse.raftconfig.cli.report.ValueFormat;
 
 /**
@@ -108,6 +109,7 @@ record AbsentName(String name, String prefix, Received<PropertyPage> page) {
 
     private String nameOf(PropertyView property) {
         String stored = property.name();
-        return stored.startsWith(prefix) ? stored.substring(prefix.length()) : stored;
+        // Without --app, an embedded store also lists the own properties of its application.
+        return name.startsWith("%") ? stored : OwnNames.withoutProfile(stored);
     }
 }

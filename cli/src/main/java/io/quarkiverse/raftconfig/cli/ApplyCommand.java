@@ -16,7 +16,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-@Command(header = { "raft-config apply orders.properties --app orders",
+@Command(header = { "raft-config apply orders.properties",
         "raft-config apply .env --app orders --mode merge --dry-run" }, description = "Make the store equal to a file. Shows the changes, and asks.", footer = """
 
                 The source is the path of the file in its Git repository, and the history gets the commit.

@@ -12,7 +12,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(header = { "raft-config cancel discount --app orders",
+@Command(header = { "raft-config cancel discount",
         "raft-config cancel discount --app orders -m 'The sale is off'" }, description = "Cancel the plan of a property.", footer = "%nIf you cancel the end of a temporary value, that value stays for good.")
 final class CancelCommand implements Runnable {
     @Parameters(paramLabel = "NAME", description = "The name of the property.")

@@ -44,7 +44,7 @@ import picocli.CommandLine.ScopeType;
 
 /** One run of {@code raft-config}: the options that all commands have, and what these select. */
 @Command(name = "raft-config", versionProvider = CommandContext.Version.class, synopsisSubcommandLabel = "COMMAND", header = {
-        "raft-config set greeting Hello --app orders",
+        "raft-config set greeting Hello",
         "raft-config list --app orders" }, description = "Reads and changes the properties of a store, through its HTTP API.", footer = """
 
                 Stores are named in ~/.config/raft-config/stores.properties, or in the file RAFT_CONFIG_STORES:
@@ -246,7 +246,7 @@ final class CommandContext {
     WriteReport writeReport(StoreClient written, @Nullable String owner) {
         boolean restarts = writeOptions != null && writeOptions.willRestart();
         return new WriteReport(remedies, owner, stores.get(written), restarts ? null : new RestartAdvice(written), false,
-                List::of, () -> embedding(written).name());
+                List::of, () -> embeddingName(written));
     }
 
     /** The application that embeds {@code target}. Empty for any other store, and if the store does not answer. */
@@ -254,7 +254,7 @@ final class CommandContext {
         return embeddings.computeIfAbsent(target, it -> {
             StatusView.Application own = it.tryToRead(Request.get("status").withoutTimeout()).as(StatusView.class)
                     .application();
-            return embeds(own) ? own : new StatusView.Application("", null, List.of());
+            return own.embedsStore() ? own : new StatusView.Application("", null, List.of(), false);
         });
     }
 
@@ -269,18 +269,26 @@ final class CommandContext {
     /**
      * The application in which the store is embedded.
      *
-     * @param usage the error if the store is one for several applications. Its own application then has own properties
+     * @param usage the error if the store is one for several applications
      */
     StatusView.Application embeddingApplication(String usage) {
         StatusView.Application own = store().status().value().application();
-        if (!embeds(own)) {
+        if (!own.embedsStore()) {
             throw CommandFailure.usage(usage);
         }
         return own;
     }
 
-    private static boolean embeds(StatusView.Application own) {
-        return !own.name().isEmpty() && !own.profiles().contains(own.name());
+    /** The application that a command without {@code --app} means; empty if the store is not embedded, or does not answer. */
+    String embeddingName(StoreClient target) {
+        return embedding(target).name();
+    }
+
+    /** The embedding application, if it can have own properties; otherwise null. */
+    @Nullable
+    String namedEmbedding() {
+        StatusView.Application own = embedding(store());
+        return own.profiles().contains(own.name()) ? own.name() : null;
     }
 
     /** As {@link #profilesOf} the embedding application. Empty for any other store, and if the store does not answer. */
@@ -290,7 +298,7 @@ final class CommandContext {
 
     /** In the order of {@code --profile}. The status has the strongest profile first. */
     static List<String> profilesOf(StatusView.Application application) {
-        return application.profiles().reversed();
+        return application.profiles().reversed().stream().filter(it -> !it.equals(application.name())).toList();
     }
 
     /** Standard input, to read a file or a value. After that, the command can't read the answer to a question from it. */

@@ -17,7 +17,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(header = { "raft-config diff staging production --app orders",
+@Command(header = { "raft-config diff staging production",
         "raft-config diff staging production --exit-code" }, description = "Compare two stores.", footer = "%n+ is only in FROM, - is only in TO, and ~ shows the value of TO before that of FROM.%nSecrets are compared by name. Temporary values are ignored.")
 final class DiffCommand implements Callable<Integer> {
     @Parameters(index = "0", paramLabel = "FROM", description = "A store, such as staging.")

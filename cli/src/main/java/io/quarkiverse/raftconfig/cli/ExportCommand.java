@@ -17,7 +17,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(header = { "raft-config export orders.properties --app orders",
+@Command(header = { "raft-config export orders.properties",
         "raft-config export --app orders --format yaml" }, description = "Write properties to a file, without the values of secrets.")
 final class ExportCommand implements Runnable {
     /** A file without properties, in any format. That of flagd names its schema. */

@@ -11,7 +11,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(header = { "raft-config get greeting --app orders",
+@Command(header = { "raft-config get greeting",
         "raft-config get max-items --app orders --effective" }, description = "Print the value of a property.", footer = "%nA list that is stored by element is printed as one value, with commas.%nA value of one line gets a line break. A file or a pipe gets any other value exactly as it is.%nA terminal gets control characters as escapes.")
 final class GetCommand implements Runnable {
     @Parameters(index = "0", paramLabel = "NAME", description = "The name of the property.")
@@ -77,7 +77,12 @@ final class GetCommand implements Runnable {
         } else if (name.startsWith("%") || read.revision != null) {
             return failure;
         }
-        return failure.withHint(context.application == null ? "Without --app, this looks only for the shared property."
-                : "To see the value that " + context.application + " uses, such as a shared one, add --effective.");
+        if (context.application != null) {
+            return failure
+                    .withHint("To see the value that " + context.application + " uses, such as a shared one, add --effective.");
+        }
+        return failure.withHint(context.embeddingName(context.store()).isEmpty()
+                ? "Without --app, this looks only for the shared property."
+                : "To see the value that the service uses, such as one from its files, add --effective.");
     }
 }

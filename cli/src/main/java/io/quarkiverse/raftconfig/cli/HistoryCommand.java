@@ -22,13 +22,14 @@ import io.quarkiverse.raftconfig.cli.client.CommandFailure;
 import io.quarkiverse.raftconfig.cli.client.Received;
 import io.quarkiverse.raftconfig.cli.client.Request;
 import io.quarkiverse.raftconfig.cli.report.ChangeLines;
+import io.quarkiverse.raftconfig.cli.report.OwnNames;
 import io.quarkiverse.raftconfig.cli.report.ValueFormat;
 import io.quarkiverse.raftconfig.cli.terminal.Table;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(header = { "raft-config history --app orders",
+@Command(header = { "raft-config history",
         "raft-config history greeting --app orders --since 2h --by ann" }, description = "Show the changes and their authors, the newest first.")
 final class HistoryCommand implements Runnable {
     @Parameters(arity = "0..1", paramLabel = "NAME", description = "Only this property or list.")
@@ -111,16 +112,17 @@ final class HistoryCommand implements Runnable {
 
     /** Of both its forms. Empty if no element has changed. */
     private Optional<Received<RevisionPage>> historyOfList(String list, @Nullable Instant start) {
-        String stored = context.stored(list);
-        Predicate<ChangeView> isElement = change -> AbsentName.isOfList(change.name(), stored);
+        String plain = OwnNames.withoutProfile(list);
+        Predicate<ChangeView> isElement = change -> AbsentName.isOfList(OwnNames.withoutProfile(change.name()), plain);
         // The prefix also covers longer names.
         Received<RevisionPage> all = AbsentName.pagesIfAllowed(context, revisions(list, start), RevisionPage.class);
         List<List<ChangeView>> changes = all.value().revisions().stream().map(RevisionView::changes).toList();
         if (changes.stream().flatMap(List::stream).noneMatch(isElement)) {
             return Optional.empty();
         }
-        return Optional.of(all.keepingInEach(changes, isElement.or(change -> change.name().equals(stored)))
-                .keeping(RevisionPage::revisions, it -> !it.changes().isEmpty()).first(RevisionPage::revisions, limit));
+        return Optional
+                .of(all.keepingInEach(changes, isElement.or(change -> OwnNames.withoutProfile(change.name()).equals(plain)))
+                        .keeping(RevisionPage::revisions, it -> !it.changes().isEmpty()).first(RevisionPage::revisions, limit));
     }
 
     /** The store does not filter the history of one property. */

@@ -13,7 +13,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-@Command(header = { "raft-config import application.properties --app orders",
+@Command(header = { "raft-config import application.properties",
         "raft-config import application.yaml --app orders --dry-run" }, description = "Add the values of a file that the store lacks. Shows them, and asks. Needs --app, unless the store is embedded.", footer = """
 
                 It never changes or removes a stored value; apply does. Run it while the application runs, so that

@@ -53,18 +53,28 @@ final class ListCommand implements Runnable {
         }
         Received<PropertyPage> all = context.readPages(read.addTo(context.request("GET", "properties").with("prefix", prefix)),
                 PropertyPage.class, Integer.MAX_VALUE);
-        context.showOwn(all.json(), PropertyPage.class, shown -> table(shown.properties(), plans()));
+        context.show(all.json(), () -> {
+            String owner = ownerOf(all.value());
+            return table(OwnNames.shorten(all.json(), owner).as(PropertyPage.class).properties(), plans(owner));
+        });
         if (all.value().properties().isEmpty()) {
             KnownApplications.warnIfUnknown(context);
         }
     }
 
+    /** The application whose own properties are shown without its name; null for none. */
+    private @Nullable String ownerOf(PropertyPage page) {
+        boolean mayBeEmbedded = context.application == null && (prefix == null || !prefix.startsWith("%"))
+                && page.properties().stream().anyMatch(it -> it.name().startsWith("%"));
+        return mayBeEmbedded ? context.namedEmbedding() : context.application;
+    }
+
     /** A property that begins later is not among the properties yet. */
-    private List<PlanView> plans() {
+    private List<PlanView> plans(@Nullable String owner) {
         return read.revision != null ? List.of()
                 : OwnNames.shorten(
                         context.store().tryToRead(read.addTo(context.request("GET", "plans")).with("prefix", prefix)),
-                        context.application).as(PlanList.class).plans();
+                        owner).as(PlanList.class).plans();
     }
 
     static List<String> table(List<PropertyView> properties, List<PlanView> plans) {

@@ -7,7 +7,7 @@ import io.quarkiverse.raftconfig.cli.report.PlanReport;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-@Command(header = { "raft-config plans --app orders",
+@Command(header = { "raft-config plans",
         "raft-config plans shop." }, description = "List the changes that begin later, and the ends of temporary values.")
 final class PlansCommand implements Runnable {
     @Parameters(arity = "0..1", paramLabel = "PREFIX", description = "Only names that begin with this.")

@@ -13,7 +13,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(header = { "raft-config promote staging production --app orders",
+@Command(header = { "raft-config promote staging production",
         "raft-config promote staging production --app orders --prefix shop. --dry-run" }, description = "Copy properties from one store to another. Shows the changes, and asks.", footer = """
 
                 Secrets, log levels and temporary values are not copied. Secrets that TO lacks are listed.

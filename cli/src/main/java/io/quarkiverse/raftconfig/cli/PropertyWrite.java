@@ -11,6 +11,7 @@ import io.quarkiverse.raftconfig.api.writes.WriteRequests;
 import io.quarkiverse.raftconfig.cli.client.CommandFailure;
 import io.quarkiverse.raftconfig.cli.client.Request;
 import io.quarkiverse.raftconfig.cli.report.Change;
+import io.quarkiverse.raftconfig.cli.report.OwnNames;
 import io.quarkiverse.raftconfig.cli.report.WriteResponse;
 
 /** Sends the write of the properties that the user has named, and shows it with their old values, which the response lacks. */
@@ -62,7 +63,8 @@ final class PropertyWrite {
         for (Change change : response.changes()) {
             boolean mayHaveExisted = change.isRemoval() || change.version() > 1 || change.planned() != null;
             names.stream()
-                    .filter(name -> mayHaveExisted && (response.single() != null || context.stored(name).equals(change.name())))
+                    .filter(name -> mayHaveExisted && (response.single() != null || context.stored(name).equals(change.name())
+                            || (name.equals(OwnNames.withoutProfile(change.name())) && !names.contains(change.name()))))
                     .findFirst()
                     .map(name -> context.store().tryToRead(context.request("GET", "properties", name)
                             .with("revision", response.isDryRun() ? null : response.revision() - 1), PropertyView.class))

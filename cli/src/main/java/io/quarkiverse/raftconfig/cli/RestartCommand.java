@@ -12,7 +12,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-@Command(header = { "raft-config restart --app orders",
+@Command(header = { "raft-config restart",
         "raft-config restart --app orders --dry-run" }, description = "Restart the instances that wait for new values. Shows them, and asks.", footer = """
 
                 It restarts one application, and only instances with quarkus.raft-config.restart.supervised=true.

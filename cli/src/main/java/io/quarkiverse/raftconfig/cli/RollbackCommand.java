@@ -10,7 +10,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(header = { "raft-config rollback 41 --app orders",
+@Command(header = { "raft-config rollback 41",
         "raft-config rollback 41 --prefix shop. -m 'Wrong prices'" }, description = "Restore the values of an older revision, as a new one.")
 final class RollbackCommand implements Runnable {
     @Parameters(paramLabel = "REVISION", description = "The revision to restore, from the history.")

@@ -20,7 +20,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(header = { "raft-config set greeting Hello --app orders",
+@Command(header = { "raft-config set greeting Hello",
         "raft-config set bank.key --app orders --secret < key.txt" }, description = "Set a property, or several in one revision.")
 final class SetCommand implements Runnable {
     @Parameters(index = "0", paramLabel = "NAME", description = "The name of the property.")

@@ -82,6 +82,13 @@ final class StoreWrite {
     private List<String> offer(WriteResponse response) {
         // After a rejection by a bean, the report offers the undo, and a restart would probably fail.
         return options.isDryRun || !response.rejectedBy().isEmpty() ? List.of()
-                : RestartReport.offer(new WrittenChanges(response).applicationsToRestart(), context.offeredCommands(store));
+                : RestartReport.offer(
+                        new WrittenChanges(response).applicationsToRestart().stream().map(this::unlessEmbedding).toList(),
+                        context.offeredCommands(store));
+    }
+
+    private String unlessEmbedding(String application) {
+        return context.application == null && !application.isEmpty() && application.equals(context.embeddingName(store)) ? ""
+                : application;
     }
 }

@@ -11,7 +11,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(header = { "raft-config undo 42 --app orders",
+@Command(header = { "raft-config undo 42",
         "raft-config undo 42 --app orders --dry-run" }, description = "Take back the changes of one revision, and keep all later ones. Shows them, and asks.", footer = """
 
                 It takes back the whole revision, with its secrets and plans, or nothing.

@@ -12,7 +12,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(header = { "raft-config unset greeting --app orders",
+@Command(header = { "raft-config unset greeting",
         "raft-config unset greeting --app orders --dry-run" }, description = "Remove a property, so that its deployed value applies again.")
 final class UnsetCommand implements Runnable {
     @Parameters(index = "0", paramLabel = "NAME", description = "The name of the property, or of a list that is stored by element.")

@@ -18,7 +18,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(header = { "raft-config watch --app orders",
+@Command(header = { "raft-config watch",
         "raft-config watch shop. --from 41 --json" }, description = "Show the properties, and then each change, until Ctrl+C.", footer = "%nIf a node fails, the watch continues at the next address, and misses no change.%nWith --json, each line is an object with event and data.")
 final class WatchCommand implements Runnable {
     @Parameters(arity = "0..1", paramLabel = "PREFIX", description = "Only names that begin with this.")

@@ -53,7 +53,12 @@ public record StatusView(
         long peersInPlainText,
         List<Peer> peers) {
 
-    public record Application(String name, @EvenNull @Nullable String color, List<String> profiles) {
+    public record Application(String name, @EvenNull @Nullable String color, List<String> profiles, @IfAny boolean embedded) {
+
+        /** A node of the previous release has no {@code embedded}. Its store counts as embedded if it has no name. */
+        public boolean embedsStore() {
+            return embedded || (!name.isEmpty() && !profiles.contains(name));
+        }
     }
 
     public record Membership(

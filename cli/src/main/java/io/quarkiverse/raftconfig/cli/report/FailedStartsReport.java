@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.api.applications.FailedStartsView;
+import io.quarkiverse.raftconfig.api.cluster.StatusView;
 
 /** Shows the failed starts of one application, what has changed since its last good start, and how to roll that back. */
 public final class FailedStartsReport {
@@ -15,8 +16,11 @@ public final class FailedStartsReport {
     private FailedStartsReport() {
     }
 
-    /** @param store the value of {@code --store}; null if it was not given */
-    static List<String> of(FailedStartsView failed, @Nullable String store) {
+    /**
+     * @param ofMembers the application on the member that has answered
+     * @param store the value of {@code --store}; null if it was not given
+     */
+    static List<String> of(FailedStartsView failed, StatusView.Application ofMembers, @Nullable String store) {
         List<FailedStartsView.Start> starts = failed.starts();
         String application = failed.application();
         FailedStartsView.GoodStart good = failed.lastGood();
@@ -26,12 +30,13 @@ public final class FailedStartsReport {
             details.add("Its stored values have changed since then. To test them, start one new instance.");
         }
         failed.missing().stream().limit(CHANGES_MAX).forEach(
-                name -> details.add("It had no value for " + name + ". To set one: " + set(failed, name, " VALUE", store)));
+                name -> details
+                        .add("It had no value for " + name + ". To set one: " + set(failed, ofMembers, name, " VALUE", store)));
         if (!failed.missing().isEmpty()) {
             details.add("For a secret, write --secret in place of VALUE.");
         }
         failed.invalid().stream().limit(CHANGES_MAX).forEach(it -> details.add(invalid(it) + " To correct it: "
-                + set(failed, it.name(), it.secret() ? " --stdin" : " VALUE", store)));
+                + set(failed, ofMembers, it.name(), it.secret() ? " --stdin" : " VALUE", store)));
         if (good == null) {
             details.add((isOfNewBuild(failed) ? "" : "No good start is known. ")
                     + "Look for the cause in the log of that instance, and in the history.");
@@ -46,8 +51,9 @@ public final class FailedStartsReport {
     }
 
     /** As {@link #of}, for the field {@code failedStart} of a restart. Empty if that is missing. */
-    public static List<String> withRemedies(@Nullable FailedStartsView failed, @Nullable String store) {
-        return failed == null || failed.starts().isEmpty() ? List.of() : of(failed, store);
+    public static List<String> withRemedies(@Nullable FailedStartsView failed, StatusView.Application ofMembers,
+            @Nullable String store) {
+        return failed == null || failed.starts().isEmpty() ? List.of() : of(failed, ofMembers, store);
     }
 
     /** Only the instance, its outcome and the suspected properties, for a caller who knows the remedy. */
@@ -93,10 +99,15 @@ public final class FailedStartsReport {
         return "It can't use the stored value of " + property.name() + ".";
     }
 
-    /** An application with own properties gets one, because a shared value would also change the others. */
-    private static String set(FailedStartsView failed, String name, String value, @Nullable String store) {
+    /**
+     * An application with own properties gets one, because a shared value would also change the others. One that embeds the
+     * store needs no option, and its running build may not have a name yet.
+     */
+    private static String set(FailedStartsView failed, StatusView.Application ofMembers, String name, String value,
+            @Nullable String store) {
         String application = failed.application();
-        boolean hasOwn = failed.profiles().isEmpty() || failed.profiles().contains(application);
+        boolean embedsStore = ofMembers.embedsStore() && ofMembers.name().equals(application);
+        boolean hasOwn = !embedsStore && (failed.profiles().isEmpty() || failed.profiles().contains(application));
         // The name may be one that only the failing build knows.
         boolean runsOtherBuild = failed.runningBuilds().stream().anyMatch(it -> !it.equals(build(failed)));
         return "raft-config set " + Shell.quoted(hasOwn ? OwnNames.withoutProfile(name) : name) + value

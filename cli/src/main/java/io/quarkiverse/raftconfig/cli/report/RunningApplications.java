@@ -36,10 +36,8 @@ public record RunningApplications(StatusView.Application ofMembers, Applications
         return ofMembers.name();
     }
 
-    /** Whether the store is embedded in {@code application}, which then has no properties of its own. */
     public boolean isEmbeddedIn(String application) {
-        return !application.isEmpty() && application.equals(own())
-                && !ofMembers.profiles().contains(application);
+        return ofMembers.embedsStore() && application.equals(own());
     }
 
     /** Whether all instances were counted. */

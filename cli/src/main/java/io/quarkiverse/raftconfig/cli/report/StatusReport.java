@@ -60,7 +60,7 @@ public final class StatusReport {
         add(lines, instances.table());
         for (FailedStartsView failed : census.failedStarts()) {
             lines.add("");
-            lines.addAll(FailedStartsReport.of(failed, storeOption));
+            lines.addAll(FailedStartsReport.of(failed, node.application(), storeOption));
         }
         List<String> unread = census.unread();
         add(lines, List.of("Stored values that no running build reads: " + String.join(", ", unread)), unread);

@@ -64,7 +64,7 @@ final class AutomaticUndo {
         FailedStartsView failedStart = result.failedStart();
         List<String> lines = new ArrayList<>(steps.explain(result));
         lines.addAll(isOnlySuspect ? FailedStartsReport.cause(failedStart)
-                : FailedStartsReport.withRemedies(failedStart, context.commands().store()));
+                : FailedStartsReport.withRemedies(failedStart, steps.running().ofMembers(), context.commands().store()));
         if (failedStart != null && failedStart.lastGood() == null && !conditions.waitingNames().isEmpty()) {
             // Without a good start to compare with, the store names no suspects.
             lines.add("  It was restarted for " + String.join(", ", conditions.waitingNames()) + ".");

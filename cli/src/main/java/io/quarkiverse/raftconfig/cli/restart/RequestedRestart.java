@@ -84,7 +84,7 @@ public final class RequestedRestart {
             return success(last.json());
         }
         List<String> lines = new ArrayList<>(steps.explain(result));
-        lines.addAll(FailedStartsReport.withRemedies(result.failedStart(), context.commands().store()));
+        lines.addAll(FailedStartsReport.withRemedies(result.failedStart(), running.ofMembers(), context.commands().store()));
         if (result.brokenInstance() != null) {
             lines.add(result.brokenInstance() + " still runs with these values. Undo or correct them, and then run: "
                     + context.restartCommand(running.option(application)));

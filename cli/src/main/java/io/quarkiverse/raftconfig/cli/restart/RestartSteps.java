@@ -46,6 +46,10 @@ final class RestartSteps {
         this.last = Json.EMPTY.with("application", application.isEmpty() ? "the application" : application);
     }
 
+    RunningApplications running() {
+        return running;
+    }
+
     static boolean isRunning(RestartView response) {
         return response.state().equals("running") && response.next() != null;
     }

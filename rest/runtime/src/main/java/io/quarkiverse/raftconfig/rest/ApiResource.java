@@ -126,7 +126,7 @@ public class ApiResource {
         this.limits = node.limits();
         this.budget = budget;
         this.runner = new OperationRunner(responses, new LargeResponseSender(intervals));
-        this.embedded = new EmbeddedStoreChecks(fleet, build);
+        this.embedded = new EmbeddedStoreChecks(fleet, build, usageReporter.names().embedding());
         this.reads = new PropertyReads(client);
         this.writes = new PropertyWrites(client, writeResponses);
         this.rollbacks = new RollbackOperations(writeResponses, client);

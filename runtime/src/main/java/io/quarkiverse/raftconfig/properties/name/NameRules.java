@@ -71,6 +71,7 @@ public final class NameRules {
     private volatile NameListMatcher login = NameListMatcher.NONE;
     private volatile Predicate<String> otherLogins = name -> false;
     private final DeclaredNames declared;
+    private final Embedding embedding;
     /** By bare name, the setting that refers to it. */
     private final Map<String, String> references = new ConcurrentHashMap<>();
     /** The results of {@link #isSecret(String)}, which never change. A write asks about each of its names many times. */
@@ -107,6 +108,12 @@ public final class NameRules {
                 declared);
     }
 
+    /** For a store that is not embedded. */
+    public NameRules(@Nullable List<String> protectedNames, Predicate<String> secretNames, RestrictedNames triedFirst,
+            RestrictedNames approved, DeclaredNames declared) {
+        this(protectedNames, secretNames, triedFirst, approved, declared, Embedding.NONE);
+    }
+
     /**
      * @param protectedNames globs; one with {@code !} in front permits names that other globs protect. If all have it, they
      *        permit names of {@link #PROTECTED}. The names of this extension can't be permitted, and those of the application's
@@ -114,8 +121,9 @@ public final class NameRules {
      * @param secretNames decides by the name as it was written
      */
     public NameRules(@Nullable List<String> protectedNames, Predicate<String> secretNames, RestrictedNames triedFirst,
-            RestrictedNames approved, DeclaredNames declared) {
+            RestrictedNames approved, DeclaredNames declared, Embedding embedding) {
         this.declared = declared;
+        this.embedding = embedding;
         List<String> closing = new ArrayList<>();
         List<String> opening = new ArrayList<>();
         for (String glob : protectedNames == null ? List.<String> of() : protectedNames) {
@@ -132,6 +140,24 @@ public final class NameRules {
         this.secretNames = secretNames;
         this.triedFirst = triedFirst;
         this.approved = approved;
+    }
+
+    public Embedding embedding() {
+        return embedding;
+    }
+
+    /**
+     * Whether {@code name} is a setting of the embedding application, although it is not stored as an own property. No other
+     * application may get it.
+     */
+    public boolean isSettingOfEmbedding(String name) {
+        return embedding.hasWithoutOwner(name) && needsOpening(name);
+    }
+
+    /** In an embedded store, the application needs no name for the settings that it has opened. */
+    private boolean isOpened(String name) {
+        return declared.opened().include(name)
+                || (embedding.hasWithoutOwner(name) && declared.opened().includeInAnyProfile(name));
     }
 
     public boolean isProtected(String name) {
@@ -212,7 +238,7 @@ public final class NameRules {
         if (matches(OWN, bare)) {
             return true;
         }
-        if (declared.opened().include(name)) {
+        if (isOpened(name)) {
             return referringSetting(name) != null || (matches(protectedOnRequest, bare) && !matches(permitted, bare));
         }
         List<List<String>> reached = reachedBy(name);
@@ -333,7 +359,7 @@ public final class NameRules {
     /** Whether settings of the application's security may have the replicated value of {@code name}. */
     public boolean mayChangeSecurity(String name) {
         return !isProtected(name) && (SecuritySettings.include(name) || isPermitted(ParsedName.of(name).bare())
-                || (declared.opened().include(name) && SecuritySettings.isOfCors(ParsedName.of(name).withoutProfile())));
+                || (isOpened(name) && SecuritySettings.isOfCors(ParsedName.of(name).withoutProfile())));
     }
 
     private boolean isPermitted(String bare) {

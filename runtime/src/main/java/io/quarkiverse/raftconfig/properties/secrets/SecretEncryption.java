@@ -174,6 +174,11 @@ public final class SecretEncryption {
             public boolean isSecret(Property stored) {
                 return SecretEncryption.this.isSecret(stored);
             }
+
+            @Override
+            public boolean isOfEmbedding(String stored) {
+                return names.isSettingOfEmbedding(RecordKind.propertyOf(stored));
+            }
         };
     }
 

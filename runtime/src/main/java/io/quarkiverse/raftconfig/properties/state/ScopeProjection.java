@@ -57,6 +57,11 @@ public final class ScopeProjection {
 
         /** Whether the value is secret, even if it is stored in clear text. */
         boolean isSecret(Property stored);
+
+        /** Whether the record with this name is only for the application in which the store is embedded. */
+        default boolean isOfEmbedding(String stored) {
+            return false;
+        }
     }
 
     public ScopeProjection(TokenScope scope, Secrets secrets, PublishedState stored) {
@@ -65,6 +70,11 @@ public final class ScopeProjection {
         this.secrets = secrets;
         this.stored = stored;
         this.projected = whole(stored);
+    }
+
+    /** Whether the holders get the record with this stored name. */
+    public boolean covers(String name) {
+        return scope.covers(name) && !secrets.isOfEmbedding(name);
     }
 
     public PublishedState state() {
@@ -93,7 +103,7 @@ public final class ScopeProjection {
         unreadable.clear();
         SortedMap<String, Property> properties = new TreeMap<>();
         for (Property property : newest.properties().values()) {
-            if (scope.covers(property.name())) {
+            if (covers(property.name())) {
                 properties.put(property.name(), current(property));
             }
         }
@@ -106,7 +116,7 @@ public final class ScopeProjection {
         PropertyTable table = projected.table;
         for (Revision revision : historyOf(newest).after(stored.revision(), owners)) {
             for (PropertyChange change : revision.changes()) {
-                if (scope.covers(change.name())) {
+                if (covers(change.name())) {
                     unreadable.remove(change.name());
                     table = table.with(revision.revision(), change.name(),
                             change.after() == null ? null : current(change.after()));
@@ -128,7 +138,7 @@ public final class ScopeProjection {
         History all = historyOf(newest);
         History history = earlier;
         for (Revision revision : all.after(earlier.newestRevision(), owners)) {
-            if (revision.changes().stream().anyMatch(change -> scope.covers(change.name()))) {
+            if (revision.changes().stream().anyMatch(change -> covers(change.name()))) {
                 history = history.upTo(revision.revision() - 1).with(cut(revision, newest),
                         all.loggedAtMillis(revision.revision()));
                 if (withholdsReadable(revision, history) || replacesUnreadable(revision)) {
@@ -156,7 +166,7 @@ public final class ScopeProjection {
     /** The holders had that value in a form that this node can't compute, so their state would differ from the history. */
     private boolean replacesUnreadable(Revision revision) {
         return revision.changes().stream().flatMap(it -> Stream.ofNullable(it.before()))
-                .anyMatch(it -> scope.covers(it.name()) && isUnreadable(it));
+                .anyMatch(it -> covers(it.name()) && isUnreadable(it));
     }
 
     private boolean isUnreadable(Property property) {
@@ -165,7 +175,7 @@ public final class ScopeProjection {
     }
 
     private Revision cut(Revision revision, PublishedState newest) {
-        List<PropertyChange> changes = revision.changes().stream().filter(change -> scope.covers(change.name()))
+        List<PropertyChange> changes = revision.changes().stream().filter(change -> covers(change.name()))
                 .map(it -> new PropertyChange(it.name(), it.before() == null ? null : forHolders(it.before()),
                         it.after() == null ? null : forHolders(it.after())))
                 .toList();

@@ -35,7 +35,7 @@ public interface RaftConfigBuildTimeConfig {
     Optional<List<String>> liveExclude();
 
     /**
-     * Prefixes of settings that can be stored as own properties of this application, such as
+     * Prefixes of settings that can be stored for this application, such as
      * `quarkus.datasource,quarkus.otel,kafka`. They take effect at the next start. A writer of these settings has the power
      * of someone who edits that part of the deployed configuration. Authentication, TLS, logging and this extension stay
      * protected.

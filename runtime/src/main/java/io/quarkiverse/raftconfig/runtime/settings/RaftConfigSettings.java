@@ -34,6 +34,14 @@ public interface RaftConfigSettings {
     Optional<String> application();
 
     /**
+     * Whether the store belongs to the application on its members. A name without a profile then means the property that this
+     * application reads, and the settings that it has opened need no application name. Set `false` on all members of a store
+     * that only serves other applications, as the ready-made store does. A follower ignores this setting.
+     */
+    @WithDefault("true")
+    boolean embedded();
+
+    /**
      * The name of this node in the cluster: 1 to 63 characters of `[A-Za-z0-9._-]`, the first a letter or a digit. The start
      * fails if the data directory belongs to a node with another name.
      */

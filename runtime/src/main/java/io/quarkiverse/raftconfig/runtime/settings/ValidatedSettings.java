@@ -30,6 +30,7 @@ import io.quarkiverse.raftconfig.fleet.followers.wire.FeedSettings;
 import io.quarkiverse.raftconfig.properties.command.HistoryLimits;
 import io.quarkiverse.raftconfig.properties.command.StoreLimits;
 import io.quarkiverse.raftconfig.properties.name.DeclaredNames;
+import io.quarkiverse.raftconfig.properties.name.Embedding;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.properties.name.RestrictedNames;
 import io.quarkiverse.raftconfig.properties.secrets.Keyring;
@@ -109,7 +110,8 @@ public record ValidatedSettings(LaunchMode launchMode, @Nullable NodeId nodeId, 
                 secret.isEmpty() ? NameRules.SECRET : NameRules.matching(secret).and(plain.negate()),
                 RestrictedNames.of(names.triedNames().orElse(List.of()), names.applicationTrial().orElse(List.of())),
                 RestrictedNames.of(names.approvedNames().orElse(List.of()), names.applicationApproval().orElse(List.of())),
-                new DeclaredNames(declared.plain().or(plain), declared.secret(), declared.settings(), declared.opened()));
+                new DeclaredNames(declared.plain().or(plain), declared.secret(), declared.settings(), declared.opened()),
+                mapping.embedded() && !isFollower() ? new Embedding(true, application().orElse(null)) : Embedding.NONE);
     }
 
     /** By setting, the first glob with a profile in each list that ignores profiles. */

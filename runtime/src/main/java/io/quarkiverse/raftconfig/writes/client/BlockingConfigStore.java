@@ -56,7 +56,7 @@ public record BlockingConfigStore(ConfigClient client, CallingThread thread,
 
     @Override
     public Optional<Property> get(String name, ReadOptions options) {
-        return read(options).get(name);
+        return client.namespace(read(options)).get(name);
     }
 
     @Override
@@ -71,7 +71,7 @@ public record BlockingConfigStore(ConfigClient client, CallingThread thread,
 
     @Override
     public List<Property> list(String prefix, ReadOptions options) {
-        return read(options).table().page(prefix, null, Integer.MAX_VALUE);
+        return client.namespace(read(options)).list(prefix);
     }
 
     @Override
@@ -86,7 +86,7 @@ public record BlockingConfigStore(ConfigClient client, CallingThread thread,
 
     @Override
     public List<Revision> history(String name) {
-        return read(ReadOptions.LINEARIZABLE).historyWithCauses(name);
+        return client.namespace(read(ReadOptions.LINEARIZABLE)).history(name);
     }
 
     @Override

@@ -24,7 +24,9 @@ import io.quarkiverse.raftconfig.fleet.Fleet;
 import io.quarkiverse.raftconfig.properties.secrets.HiddenValues;
 import io.quarkiverse.raftconfig.properties.state.Backup;
 import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
+import io.quarkiverse.raftconfig.properties.state.CollectionForms;
 import io.quarkiverse.raftconfig.properties.state.DecryptedState;
+import io.quarkiverse.raftconfig.properties.state.Namespace;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
 import io.quarkiverse.raftconfig.properties.state.TokenScope;
 import io.quarkiverse.raftconfig.rejection.CodedViolation;
@@ -182,6 +184,12 @@ public final class ConfigClient {
     /** The state that the node has applied. Never blocks. */
     public ClientVisibleState state() {
         return nodeClient.node().state().visible();
+    }
+
+    /** What names mean in {@code state}. */
+    public Namespace namespace(ClientVisibleState state) {
+        boolean hasLayers = validator.names().embedding().application() != null;
+        return new Namespace(validator.names(), hasLayers ? writer.localContext().forms() : CollectionForms.LISTS, state);
     }
 
     /** The values that no response may show now. Never blocks. */

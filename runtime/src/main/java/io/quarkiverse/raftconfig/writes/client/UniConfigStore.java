@@ -72,7 +72,7 @@ public record UniConfigStore(ConfigClient client,
 
     @Override
     public Uni<Optional<Property>> get(String name, ReadOptions options) {
-        return client.readDecrypted(options).map(state -> state.get(name));
+        return client.readDecrypted(options).map(state -> client.namespace(state).get(name));
     }
 
     @Override
@@ -87,7 +87,7 @@ public record UniConfigStore(ConfigClient client,
 
     @Override
     public Uni<List<Property>> list(String prefix, ReadOptions options) {
-        return client.readDecrypted(options).map(state -> state.table().page(prefix, null, Integer.MAX_VALUE));
+        return client.readDecrypted(options).map(state -> client.namespace(state).list(prefix));
     }
 
     @Override
@@ -102,7 +102,7 @@ public record UniConfigStore(ConfigClient client,
 
     @Override
     public Uni<List<Revision>> history(String name) {
-        return client.readDecrypted(ReadOptions.LINEARIZABLE).map(state -> state.historyWithCauses(name));
+        return client.readDecrypted(ReadOptions.LINEARIZABLE).map(state -> client.namespace(state).history(name));
     }
 
     @Override
@@ -216,7 +216,8 @@ public record UniConfigStore(ConfigClient client,
     public Uni<Boolean> cancelPlanned(String name) {
         WriteOptions options = WriteOptions.DEFAULTS;
         return client.by(options)
-                .flatMap(by -> send(write(new CancelPlanWrite(name), new Transaction(by, null, null, List.of()), options)))
+                .flatMap(by -> send(write(new CancelPlanWrite(client.namespace(client.state()).planned(name)),
+                        new Transaction(by, null, null, List.of()), options)))
                 .map(completed -> true)
                 // Nothing is planned.
                 .onFailure(failure -> failure instanceof Refused refused && refused.code().equals(FailureCode.NOT_FOUND))

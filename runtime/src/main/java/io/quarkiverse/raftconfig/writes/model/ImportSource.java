@@ -14,10 +14,21 @@ import io.quarkiverse.raftconfig.properties.name.ParsedName;
  * @param name the same for all versions of the file, without blanks
  * @param commit the version of the file, without blanks; null if unknown
  * @param prefix of the properties that the file is about; empty for all
+ * @param ownPrefix the same for the own properties of an embedded store, if the file is about these too; otherwise null
  * @param exportedAt the revision at which the file was exported, so that it has the changes up to there; 0 if it is no export
  * @param onlyAdds whether its caller only wants to add what the application does not get from the store yet
  */
-public record ImportSource(String name, @Nullable String commit, String prefix, long exportedAt, boolean onlyAdds) {
+public record ImportSource(String name, @Nullable String commit, String prefix, @Nullable String ownPrefix, long exportedAt,
+        boolean onlyAdds) {
+
+    public ImportSource(String name, @Nullable String commit, String prefix, long exportedAt, boolean onlyAdds) {
+        this(name, commit, prefix, null, exportedAt, onlyAdds);
+    }
+
+    /** What all names begin with that it {@link #covers}. */
+    public String commonPrefix() {
+        return ownPrefix == null ? prefix : "";
+    }
 
     /** @param count how many properties the source has after the import */
     public Cause cause(int count) {
@@ -39,6 +50,6 @@ public record ImportSource(String name, @Nullable String commit, String prefix, 
     }
 
     public boolean covers(String property) {
-        return ParsedName.isBelow(prefix, property);
+        return ParsedName.isBelow(prefix, property) || (ownPrefix != null && ParsedName.isBelow(ownPrefix, property));
     }
 }

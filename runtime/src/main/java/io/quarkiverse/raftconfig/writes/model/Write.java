@@ -67,6 +67,8 @@ public record Write(Origin origin, WriteKind kind, Cause intent, Transaction tra
         COMPLETED_BY_FOLLOWER,
         /** It has the changes that replace the other forms of its lists and maps. Those of its caller were counted before. */
         COMPLETED,
+        /** Its names are as they are stored, also in an embedded store. */
+        STORED_NAMES,
         /** It is stored as a proposal. Only {@code RequiredApprovals} sets this. */
         PROPOSED
     }

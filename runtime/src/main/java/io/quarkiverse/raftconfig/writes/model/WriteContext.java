@@ -26,6 +26,7 @@ import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
 import io.quarkiverse.raftconfig.properties.state.CollectionForms;
 import io.quarkiverse.raftconfig.properties.state.ConfigState;
 import io.quarkiverse.raftconfig.properties.state.DecryptedState;
+import io.quarkiverse.raftconfig.properties.state.Namespace;
 import io.quarkiverse.raftconfig.properties.state.PropertyOwners;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
 
@@ -56,6 +57,10 @@ public record WriteContext(Fleet fleet, PublishedState whole, PublishedState sto
 
     public ClientVisibleState visible() {
         return stored.visible();
+    }
+
+    public Namespace namespace() {
+        return new Namespace(encryption.names(), forms, visible());
     }
 
     /** May be a later state, so what is encoded from it must expect that its properties are unchanged. */

@@ -7,7 +7,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
@@ -18,9 +21,12 @@ import io.quarkiverse.raftconfig.Revision;
 import io.quarkiverse.raftconfig.fleet.checks.model.CombinedCheckResults;
 import io.quarkiverse.raftconfig.properties.command.Cause;
 import io.quarkiverse.raftconfig.properties.command.Transaction.Change;
+import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.secrets.SecretClassifier;
 import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
+import io.quarkiverse.raftconfig.properties.state.CollectionForms;
 import io.quarkiverse.raftconfig.properties.state.ConfigTable;
+import io.quarkiverse.raftconfig.properties.state.Namespace;
 import io.quarkiverse.raftconfig.properties.state.RecordKind;
 import io.quarkiverse.raftconfig.writes.model.ChangedByOthers;
 import io.quarkiverse.raftconfig.writes.model.ImportDrift;
@@ -126,16 +132,38 @@ public final class DriftSearch {
                         new ImportDrift.Author(plan.revision(), plan.by(), plan.at(), plan.comment())));
             } else if (present == null) {
                 absent.add(name);
+                hiddenBy(change).ifPresent(shared -> found.add(writtenBy(name, shared)));
             } else if (!isOfSource(present) && !isInFile(present.revision())) {
-                found.add(new ImportDrift(name, ImportDrift.Kind.WRITTEN,
-                        new ImportDrift.Author(present.revision(), present.modifiedBy(), present.modifiedAt(),
-                                present.comment())));
+                found.add(writtenBy(name, present));
             }
         }
-        found.addAll(removed(absent));
+        Set<String> written = found.stream().map(ImportDrift::name).collect(Collectors.toSet());
+        removed(absent).stream().filter(it -> !written.contains(it.name())).forEach(found::add);
         found.addAll(ImportDrift.among(overrides, changes));
         found.sort(Comparator.comparing(ImportDrift::name));
         return found;
+    }
+
+    private static ImportDrift writtenBy(String name, Property property) {
+        return new ImportDrift(name, ImportDrift.Kind.WRITTEN,
+                new ImportDrift.Author(property.revision(), property.modifiedBy(), property.modifiedAt(), property.comment()));
+    }
+
+    /**
+     * The shared value of somebody else that an embedding application uses until it gets a new own property. For that
+     * application, the own property would overwrite it.
+     */
+    private Optional<Property> hiddenBy(Change change) {
+        ParsedName name = ParsedName.of(change.name());
+        if (change.value() == null || !change.name().equals(marks.names.embedding().own(name.withoutProfile()))) {
+            return Optional.empty();
+        }
+        Namespace namespace = new Namespace(marks.names, CollectionForms.LISTS, marks.state);
+        String plain = name.withoutProfile();
+        return Stream.of(plain, ParsedName.of(plain).root(), plain + "[0]").flatMap(it -> marks.state.get(it).stream())
+                .findFirst().filter(shared -> !namespace.isHidden(shared.name()) && !hasValue(shared, change.value())
+                        && !marks.source.hasMarked(marks.state.operationOf(shared))
+                        && !(marks.source.covers(shared.name()) && isInFile(shared.revision())));
     }
 
     /**
@@ -161,8 +189,9 @@ public final class DriftSearch {
         // Earlier removals count at the first import, and if the last one has kept some. In all other cases it has accepted them.
         boolean hasEarlierRemovals = marks.last == null || lost > 0;
         for (String name : absent) {
-            Revision removal = lastRemovals.get(name);
-            boolean isSinceBase = base.get(name).isPresent();
+            String removedName = removedAs(name);
+            Revision removal = lastRemovals.get(removedName);
+            boolean isSinceBase = base.get(removedName).isPresent();
             if (removal != null && !marks.source.hasMarked(marks.state.operationOf(removal))
                     && (isSinceBase || hasEarlierRemovals)) {
                 if (!isMeant(removal)) {
@@ -177,6 +206,12 @@ public final class DriftSearch {
                     .forEach(it -> found.add(new ImportDrift(it, ImportDrift.Kind.UNKNOWN, null)));
         }
         return found;
+    }
+
+    /** In an embedded store, a name may have meant an own property until that was removed. */
+    private String removedAs(String name) {
+        String own = marks.source.ownPrefix() == null ? null : marks.names.embedding().own(name);
+        return own != null && !lastRemovals.containsKey(name) && lastRemovals.containsKey(own) ? own : name;
     }
 
     /** An export of a revision that the store lacks is from before a restore, so its numbers mean other changes. */

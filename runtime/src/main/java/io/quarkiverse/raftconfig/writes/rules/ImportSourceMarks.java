@@ -50,7 +50,7 @@ public final class ImportSourceMarks {
 
     public ImportSourceMarks(ImportSource source, ClientVisibleState state, NameRules names) {
         this.source = source;
-        this.state = state.narrowedTo(source.prefix());
+        this.state = state.narrowedTo(source.commonPrefix());
         this.names = names;
         this.now = state.permanentAt(state.revision());
         Stream<LastImport> inHistory = history().filter(it -> source.hasMarked(state.operationOf(it)))
@@ -67,7 +67,7 @@ public final class ImportSourceMarks {
     }
 
     Stream<Property> markedIn(ConfigTable table) {
-        return table.below(source.prefix()).properties().values().stream().filter(this::isMarked);
+        return table.below(source.commonPrefix()).properties().values().stream().filter(this::isMarked);
     }
 
     boolean isMarked(@Nullable Property property) {

@@ -57,7 +57,7 @@ record WriteContextReader(RetryingNodeClient nodeClient, WriteValidator validato
         // For the dry run of a follower, the follower makes the read itself.
         boolean needsPreview = write.isOnlyChecked() && write.origin() != Write.Origin.FOLLOWER;
         return !write.kind().listsChanges() || rules.needCurrentState(write) || needsPreview
-                || FormReplacement.concerns(write, local)
+                || FormReplacement.concerns(write, local) || StoredNames.dependOnState(write, local)
                 || applications.needCurrentState(write, local);
     }
 

@@ -80,20 +80,25 @@ public final class Writer {
     }
 
     private CompletableFuture<Attempt> attempt(WriteCall call) {
-        // 1. Check the changes that the caller has listed.
+        // 1. Check the changes that the caller has listed, under their stored names.
         WriteContext local = reader.local();
-        Write draft = resolver.draft(call.asked(), local);
+        Write asked = StoredNames.of(call.asked(), local);
+        Write draft = resolver.draft(asked, local);
 
         // 2. Read the current state, if stored values matter.
         WriteContextReader.StateNeed need = reader.needOf(draft, local);
         Executor afterRead = need.executorAfterRead(call);
         return reader.read(call, need, local).thenComposeAsync(context -> {
+            if (!StoredNames.of(call.asked(), context).transaction().equals(asked.transaction())) {
+                return CompletableFuture.<Attempt> completedFuture(new Attempt.Outdated(call));
+            }
+
             // 3. End a retry with its first result.
             if (retries.isRetry(draft, context)) {
                 return retries.answer(call, draft, context);
             }
             // 4. Resolve the write: add the changes that follow from the state.
-            return checkAndCarryOut(call, resolver.resolve(call.asked(), draft, context, need.dependsOnState()));
+            return checkAndCarryOut(call, resolver.resolve(asked, draft, context, need.dependsOnState()));
         }, afterRead);
     }
 

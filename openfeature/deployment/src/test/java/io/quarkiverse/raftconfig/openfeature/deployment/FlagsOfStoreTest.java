@@ -47,6 +47,7 @@ class FlagsOfStoreTest {
     static final QuarkusUnitTest APPLICATION = new QuarkusUnitTest().withEmptyApplication()
             .overrideConfigKey("quarkus.raft-config.evaluate-flags", "false")
             .overrideConfigKey("quarkus.raft-config.application", "store")
+            .overrideConfigKey("quarkus.raft-config.embedded", "false")
             .overrideConfigKey("quarkus.raft-config.secrets.key", "MDEyMzQ1Njc4OWFiY2RlZjAxMjM0NTY3ODlhYmNkZWY=");
 
     @Inject

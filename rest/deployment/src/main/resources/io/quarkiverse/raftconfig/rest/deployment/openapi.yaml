@@ -28,6 +28,10 @@ info:
     status, the members or the schema, any one of these rights is enough.
 
 
+    In an embedded store, a name without a profile means the property that its application reads: an own property wins against the shared one.
+    With the header `Prefer: names=stored`, each name means itself.
+
+
     Browsers can change something only from pages of the same server, and from origins that `quarkus.http.cors.origins` allows.
 # The path is configurable. How callers authenticate is up to the application.
 servers:
@@ -4557,6 +4561,7 @@ components:
             name: {type: string}
             profiles: {type: array, description: 'The active profiles, after the setting `quarkus.raft-config.application`. The first one wins.', items: {type: string}}
             color: {type: [string, 'null'], description: 'The setting `quarkus.raft-config.console.color`.'}
+            embedded: {type: boolean, description: 'True if the store belongs to this application, so that a name without a profile means the property that it reads.'}
         membership: {$ref: '#/components/schemas/RaftConfigMembership'}
         committedMembership: {$ref: '#/components/schemas/RaftConfigMembership'}
         changingMembership: {type: boolean}

@@ -52,6 +52,7 @@ class NeighboursTest {
             new QuarkusUnitTest().withApplicationRoot(jar -> jar.addClasses(Logins.class, Ports.class, SmallHeap.class)),
             Map.of("root", "raft-config-admin", "olga", "team-orders", "otto", "team-orders", "bill", "team-billing"))
             .overrideConfigKey("quarkus.raft-config.application", "store")
+            .overrideConfigKey("quarkus.raft-config.embedded", "false")
             .overrideConfigKey("quarkus.raft-config.node-id", "a")
             .overrideConfigKey("quarkus.raft-config.peer.secret", "the secret of the peers of this test")
             .overrideConfigKey("quarkus.raft-config.followers.host", "127.0.0.1")

@@ -99,6 +99,7 @@ class TeamsTest {
             Map.of("root", "raft-config-admin", "prefix", "of-prefix", "reader", "view-orders", "writer", "team-orders",
                     "owner", "team-orders-owner", "usurper", "team-store-owner,team-prod-owner,team-staging-owner"))
             .overrideConfigKey("quarkus.raft-config.application", "store")
+            .overrideConfigKey("quarkus.raft-config.embedded", "false")
             .overrideConfigKey("quarkus.raft-config.node-id", "a")
             .overrideConfigKey("stripe.key", "deployed canary")
             .overrideConfigKey("quarkus.raft-config.peer.secret", "the secret of the peers of this test")

@@ -82,6 +82,8 @@ class NamedApplicationTest {
     static final QuarkusUnitTest APPLICATION = Logins.required(new QuarkusUnitTest()
             .withApplicationRoot(jar -> jar.addClasses(Imports.class, Logins.class))
             .overrideConfigKey("quarkus.raft-config.application", "orders")
+            // So the tests can write a shared property behind an own one.
+            .overrideConfigKey("quarkus.raft-config.embedded", "false")
             .overrideConfigKey("quarkus.raft-config.list-other-applications", "false")
             .overrideConfigKey("quarkus.raft-config.live", "safe")
             .overrideConfigKey("quarkus.raft-config.names.approval", "limit")

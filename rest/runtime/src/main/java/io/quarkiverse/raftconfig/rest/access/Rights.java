@@ -107,7 +107,11 @@ public final class Rights {
 
     /** As {@link #cover}, with the shared values that the caller's applications read. */
     public boolean mayRead(String name) {
-        return applications.isReadableShared(name) || cover(Right.READ, name);
+        return isReadableShared(name) || cover(Right.READ, name);
+    }
+
+    private boolean isReadableShared(String name) {
+        return applications.isReadableShared(name) && !names.isSettingOfEmbedding(name);
     }
 
     public boolean owns(String application) {
@@ -123,8 +127,7 @@ public final class Rights {
             return null;
         }
         return new PropertySelection(prefix,
-                name -> applications.isReadableShared(name)
-                        || readable.stream().anyMatch(own -> ParsedName.isBelow(own, name)),
+                name -> isReadableShared(name) || readable.stream().anyMatch(own -> ParsedName.isBelow(own, name)),
                 readableOwners());
     }
 

@@ -98,6 +98,7 @@ public record ApplicationTokens(Fleet fleet, ConfigClient client, TokenSettings 
         TokenScope scope = created.token().scope();
         List<String> shared = client.state().table().properties().values().stream()
                 .filter(it -> scope.readsSharedSecrets() && scope.covers(it.name()) && !scope.owns(it.name())
+                        && !client.validator().names().isSettingOfEmbedding(it.name())
                         && client.validator().encryption().isSecret(it))
                 .map(it -> it.name()).toList();
         return new CreatedToken(PropertyViews.token(created.token()), created.text(),

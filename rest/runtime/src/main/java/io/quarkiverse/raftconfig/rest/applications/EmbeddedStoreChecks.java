@@ -3,16 +3,18 @@ package io.quarkiverse.raftconfig.rest.applications;
 import io.quarkiverse.raftconfig.fleet.Fleet;
 import io.quarkiverse.raftconfig.fleet.MemberFleet;
 import io.quarkiverse.raftconfig.fleet.checks.model.ApplicationBuild;
+import io.quarkiverse.raftconfig.properties.name.Embedding;
 import io.quarkiverse.raftconfig.rest.http.ApiCall;
 import io.quarkiverse.raftconfig.rest.http.Problem;
 
 /**
- * Checks the parameters that mean something else in an embedded store. Its application lacks the setting {@code application},
- * so it has no own properties, although the status shows it under its {@code quarkus.application.name}.
+ * Checks the parameters that mean something else in an embedded store. If its application lacks the setting
+ * {@code application},
+ * it has no own properties, although the status shows it under its {@code quarkus.application.name}.
  *
  * @param build of the application on this node
  */
-public record EmbeddedStoreChecks(Fleet fleet, ApplicationBuild build) {
+public record EmbeddedStoreChecks(Fleet fleet, ApplicationBuild build, Embedding embedding) {
     /** Returns {@code call}, unless it writes own properties of that application, and nobody else reads them. */
     public ApiCall checked(ApiCall call) {
         String name = build.application();
@@ -27,7 +29,8 @@ public record EmbeddedStoreChecks(Fleet fleet, ApplicationBuild build) {
 
     /** In a store for several applications, a forgotten {@code application} would share the values of a file with all. */
     public ApiCall checkedImport(ApiCall call) {
-        if (call.get("profile") != null && call.get("application") == null && build.has(build.application())) {
+        if (call.get("profile") != null && call.get("application") == null && build.has(build.application())
+                && !embedding.isEmbedded()) {
             call.checks().addViolation("profile", "must be sent together with application");
         }
         return checked(call);

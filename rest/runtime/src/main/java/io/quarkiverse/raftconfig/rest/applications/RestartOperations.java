@@ -77,7 +77,7 @@ public record RestartOperations(Fleet fleet, ApplicationBuild own, NameRules nam
         RequestChecks checks = call.checks();
         RestartRequest wanted = checks.read(body, RestartRequest.class);
         String application = call.get("application");
-        if (application == null && !isEmbedded()) {
+        if (application == null && hasName() && !names.embedding().isEmbedded()) {
             checks.addViolation("application", "is required, because this store is for several applications");
         }
         if (body.has("revision") && !Json.isNumber(body.path("revision"), 0)) {
@@ -109,14 +109,14 @@ public record RestartOperations(Fleet fleet, ApplicationBuild own, NameRules nam
         return deadline;
     }
 
-    private boolean isEmbedded() {
-        return !own.has(own.application());
+    private boolean hasName() {
+        return own.has(own.application());
     }
 
-    /** An application without own properties reads only shared ones. The members of a shared store serve all applications. */
+    /** An application without own properties reads only shared ones. Members with a name may serve other applications. */
     private void requireRight(Request request, Stream<ApplicationBuild> builds) {
         String application = request.application;
-        if (application.equals(own.application()) && !isEmbedded()) {
+        if (application.equals(own.application()) && hasName()) {
             request.caller.requireAdmin("the restart of the store");
             return;
         }

@@ -139,7 +139,8 @@ public final class StatusReads {
         OfMember member = ofMember(status);
         List<String> stale = components.rejections().stream().map(RejectedValues::description).toList();
         boolean hasWebhooks = !node.isFollower() && (settings.allowsWebhooks() || state.visible().hasWebhooks());
-        var application = new StatusView.Application(settings.application(), settings.color(), settings.profiles());
+        var application = new StatusView.Application(settings.application(), settings.color(), settings.profiles(),
+                encryption.names().embedding().isEmbedded());
         var space = new StatusView.Disk(member.logBytes, RaftSettings.DEFAULTS.logBytesMax(), state.sizeBytes(),
                 limits.store().bytes(), freeBytes);
         var secrets = new StatusView.Secrets(encryption.keyId(), encryption.unprotected(state),

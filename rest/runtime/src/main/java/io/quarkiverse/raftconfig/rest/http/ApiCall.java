@@ -112,6 +112,11 @@ public final class ApiCall {
                 .map(it -> it.strip().toLowerCase(Locale.ROOT)).toList();
     }
 
+    /** Whether its names are as they are stored, also in an embedded store. */
+    public boolean hasStoredNames() {
+        return header("Prefer") != null && preferences().contains("names=stored");
+    }
+
     public byte[] body() {
         return body;
     }

@@ -194,8 +194,15 @@ record ApplicationFile(@Nullable String application, List<String> profiles, bool
 
     /** A property below {@link #stored(String)}, with the name that it has in the file. */
     Property inFile(Property stored) {
-        return application == null ? stored
-                : new Property(stored.name().substring(stored("").length()), stored.value(), stored.revision(),
-                        stored.createdRevision(), stored.version(), stored.modifiedBy(), stored.modifiedAt(), stored.comment());
+        return application == null ? stored : renamed(stored, stored.name().substring(stored("").length()));
+    }
+
+    static Property withoutProfile(Property stored) {
+        return renamed(stored, ParsedName.of(stored.name()).withoutProfile());
+    }
+
+    private static Property renamed(Property stored, String name) {
+        return new Property(name, stored.value(), stored.revision(), stored.createdRevision(), stored.version(),
+                stored.modifiedBy(), stored.modifiedAt(), stored.comment());
     }
 }

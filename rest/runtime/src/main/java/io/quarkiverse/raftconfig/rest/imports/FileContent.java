@@ -5,6 +5,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 
 import org.jspecify.annotations.Nullable;
 
@@ -23,5 +27,12 @@ record FileContent(SortedMap<String, @Nullable String> values, SortedSet<String>
 
     static FileContent of(SortedMap<String, @Nullable String> values) {
         return new FileContent(values, Collections.emptySortedSet(), List.of(), Set.of());
+    }
+
+    FileContent renamed(UnaryOperator<String> newName) {
+        SortedMap<String, @Nullable String> renamed = new TreeMap<>();
+        values.forEach((name, value) -> renamed.put(newName.apply(name), value));
+        return new FileContent(renamed, variables.stream().map(newName).collect(Collectors.toCollection(TreeSet::new)), skipped,
+                withheld.stream().map(newName).collect(Collectors.toSet()));
     }
 }

@@ -68,7 +68,7 @@ record ImportDiff(List<Change> changes, List<CodedViolation> skipped) {
 
         ImportedLists lists = new ImportedLists(values, now, secrets);
         List<Change> differences = differences(values, now, secrets);
-        lists.removals(options.prefix(), options.replaces()).stream()
+        lists.removals(file.commonPrefix(), options.replaces()).stream().filter(it -> !file.hidden().contains(it))
                 .filter(it -> options.covers(it) && !options.ignores(it, validator.names()) && !rights.needAdminFor(it))
                 .filter(it -> now.get(it).filter(options::mayRemove).isPresent())
                 .forEach(it -> differences.add(removal(it)));

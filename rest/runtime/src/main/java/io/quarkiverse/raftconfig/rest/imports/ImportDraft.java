@@ -67,7 +67,7 @@ record ImportDraft(PropertyFiles.Import file, ConfigTable before, ConfigTable st
         WriteValidator validator = client.validator();
         CollectionForms forms = client.writer().localContext().forms();
         // As in an export, so temporary values count as different only if the file changes what stays after them.
-        ConfigTable table = forms.withoutHidden(state.permanentAt(revision), options.prefix());
+        ConfigTable table = forms.withoutHidden(state.permanentAt(revision), file.commonPrefix());
         ImportedSecrets secrets = new ImportedSecrets(table, validator.names(), client.writer().secrets(), file.content(),
                 file.withoutChanges());
         ImportSource source = options.source();
@@ -172,7 +172,7 @@ record ImportDraft(PropertyFiles.Import file, ConfigTable before, ConfigTable st
         WriteRequest request = file.request();
         List<Change> all = Stream.concat(diff.changes().stream(), confirmed.stream()).toList();
         Transaction transaction = request.transaction(comment, all).causedBy(cause).expecting(before.revision())
-                .withExpectedPrefix(file.options().prefix());
+                .withExpectedPrefix(file.commonPrefix());
         return request.write(ImportWrite.KIND, transaction)
                 .withImportSafeguards(file.options().safeguards().withOverrides(overrides));
     }

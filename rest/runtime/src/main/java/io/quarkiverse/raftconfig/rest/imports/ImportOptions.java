@@ -8,6 +8,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.Property;
+import io.quarkiverse.raftconfig.properties.name.Embedding;
 import io.quarkiverse.raftconfig.properties.name.FeatureFlags;
 import io.quarkiverse.raftconfig.properties.name.LogLevelNames;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
@@ -27,14 +28,14 @@ import io.quarkiverse.raftconfig.writes.model.ImportSource;
  * @param replacedProfiles of the properties with a profile, only those of these profiles are removed; null for all
  * @param skipsRefused whether to leave out properties that can't be stored, and import the others
  * @param prefix of the stored names that it may change; empty for all
+ * @param ownPrefix the same for the own properties, if the file is for the namespace of an embedded store; otherwise null
  * @param isOfFlags whether the file is one of flagd
  * @param keepsSecrets whether to write only the secrets that the store lacks
  * @param source null if the file has none
  * @param keepsDrift whether to leave out overrides, and what others have changed since the last import from the source
  */
 record ImportOptions(boolean replaces, @Nullable Set<String> replacedProfiles, boolean skipsRefused,
-        ApplicationFile application, String prefix, boolean isOfFlags,
-        boolean keepsSecrets,
+        ApplicationFile application, String prefix, @Nullable String ownPrefix, boolean isOfFlags, boolean keepsSecrets,
         boolean keepsLogLevels, @Nullable ImportSource source, boolean keepsDrift, ImportSafeguards safeguards) {
 
     private static final Pattern COUNT = Pattern.compile("[0-9]{1,9}");
@@ -45,16 +46,17 @@ record ImportOptions(boolean replaces, @Nullable Set<String> replacedProfiles, b
     /** Leaves room for the mark of the source, and for the words of an exemption. */
     private static final int COMMENT_LENGTH_MAX = 600;
 
-    static ImportOptions of(ApiCall call, WriteRequest request, boolean isOfFlags) {
+    static ImportOptions of(ApiCall call, WriteRequest request, boolean isOfFlags, Embedding embedding) {
         ApplicationFile application = ApplicationFile.ofImport(call);
         String prefix = application.stored(PropertyFiles.prefix(call, isOfFlags));
         String drift = call.oneOf("drift", "reject", "keep", "overwrite");
-        ImportSource source = source(call, request, prefix);
+        ImportSource source = source(call, request, prefix, embedding.own(prefix));
         ImportSafeguards safeguards = new ImportSafeguards(removalsMax(call),
                 drift == null || drift.equals("reject") ? source : null, !"overwrite".equals(drift),
                 List.of());
         return new ImportOptions("replace".equals(call.oneOf("mode", "merge", "replace")), replacedProfiles(call),
-                call.oneOf("skip", "refused") != null, application, prefix, isOfFlags, call.oneOf("secrets", "missing") != null,
+                call.oneOf("skip", "refused") != null, application, prefix, embedding.own(prefix), isOfFlags,
+                call.oneOf("secrets", "missing") != null,
                 call.oneOf("logLevels", "keep") != null, source, "keep".equals(drift), safeguards);
     }
 
@@ -71,7 +73,8 @@ record ImportOptions(boolean replaces, @Nullable Set<String> replacedProfiles, b
         return Set.copyOf(profiles);
     }
 
-    private static @Nullable ImportSource source(ApiCall call, WriteRequest request, String prefix) {
+    private static @Nullable ImportSource source(ApiCall call, WriteRequest request, String prefix,
+            @Nullable String ownPrefix) {
         RequestChecks checks = call.checks();
         String name = checks.matching(SOURCE, "source", call.get("source"),
                 "must be 1 to 200 printable ASCII characters without spaces, and must not be a URL with a user or password");
@@ -93,7 +96,7 @@ record ImportOptions(boolean replaces, @Nullable Set<String> replacedProfiles, b
         }
         long exportedAt = call.preferences().stream().map(EXPORTED::matcher).filter(Matcher::matches)
                 .mapToLong(it -> Long.parseLong(it.group(1))).findFirst().orElse(0);
-        return new ImportSource(name, commit, prefix, exportedAt, call.preferences().contains("intent=add"));
+        return new ImportSource(name, commit, prefix, ownPrefix, exportedAt, call.preferences().contains("intent=add"));
     }
 
     private static long removalsMax(ApiCall call) {
@@ -103,7 +106,11 @@ record ImportOptions(boolean replaces, @Nullable Set<String> replacedProfiles, b
 
     /** As for rights, the prefix ends where a segment does: a replace of {@code shop} must not remove {@code shopping.x}. */
     boolean covers(String name) {
-        return ParsedName.isBelow(prefix, name);
+        return ParsedName.isBelow(prefix, name) || coversAsOwn(name);
+    }
+
+    boolean coversAsOwn(String name) {
+        return ownPrefix != null && ParsedName.isBelow(ownPrefix, name);
     }
 
     /** Whether {@code stored} may be removed if the file lacks it. A flagd file has no lists, and no values but flags. */

@@ -13,6 +13,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -40,11 +41,13 @@ import io.quarkiverse.raftconfig.properties.secrets.SecretClassifier;
 import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
 import io.quarkiverse.raftconfig.properties.state.CollectionForms;
 import io.quarkiverse.raftconfig.properties.state.ConfigTable;
+import io.quarkiverse.raftconfig.properties.state.Namespace;
 import io.quarkiverse.raftconfig.rejection.CodedReason;
 import io.quarkiverse.raftconfig.rejection.CodedViolation;
 import io.quarkiverse.raftconfig.rejection.ReasonCode;
 import io.quarkiverse.raftconfig.rejection.RejectedWrite;
 import io.quarkiverse.raftconfig.rest.access.Caller;
+import io.quarkiverse.raftconfig.rest.access.NamespaceAccess;
 import io.quarkiverse.raftconfig.rest.access.PropertySelection;
 import io.quarkiverse.raftconfig.rest.access.Rights.Right;
 import io.quarkiverse.raftconfig.rest.files.FileFormat;
@@ -111,8 +114,34 @@ public final class PropertyFiles {
         this.builds = builds;
     }
 
-    /** One import. */
-    record Import(WriteRequest request, FileContent content, ImportOptions options) {
+    /**
+     * One import.
+     *
+     * @param commonPrefix of all names that it may change
+     * @param hidden the shared properties that stay, because the file means own ones by their names
+     */
+    record Import(WriteRequest request, FileContent content, ImportOptions options, String commonPrefix, Set<String> hidden) {
+
+        Import(WriteRequest request, FileContent content, ImportOptions options) {
+            this(request, content, options, options.prefix(), Set.of());
+        }
+
+        /** With the stored names that those of the file mean. A file that has both names of a property means both. */
+        Import in(Namespace namespace) {
+            UnaryOperator<String> meant = name -> values().containsKey(namespace.written(name)) ? name
+                    : namespace.written(name);
+            FileContent stored = content.renamed(meant);
+            Set<String> roots = values().keySet().stream().filter(name -> !meant.apply(name).equals(name))
+                    .map(name -> ParsedName.of(name).root()).collect(Collectors.toSet());
+            Set<String> present = namespace.state().table().properties().keySet();
+            boolean hasOwn = Stream.concat(stored.values().keySet().stream(), present.stream()).anyMatch(options::coversAsOwn);
+            return !hasOwn ? this
+                    : new Import(request, stored, options, "",
+                            present.stream()
+                                    .filter(name -> roots.contains(ParsedName.of(name).root()) && namespace.isHidden(name))
+                                    .collect(Collectors.toSet()));
+        }
+
         SortedMap<String, @Nullable String> values() {
             return content.values();
         }
@@ -129,7 +158,7 @@ public final class PropertyFiles {
         ApplicationFile application = ApplicationFile.ofExport(call);
         String prefix = application.stored(prefix(call, isOfFlags));
         Long revision = call.revision("revision");
-        PropertySelection selection = Caller.of(call).select(prefix);
+        PropertySelection selection = new NamespaceAccess(call, client).select(prefix);
         ReadOptions options = call.readOptions();
         FileFormat format = isOfFlags ? FileFormat.of(MediaTypes.accepted(call.headers(), MediaTypes.JSON, MediaTypes.YAML))
                 : named != null ? FileFormat.of(named)
@@ -142,10 +171,9 @@ public final class PropertyFiles {
             ConfigTable table = state.permanentAt(PropertyReads.at(revision, state).revision());
             call.memory()
                     .add(MemoryEstimates.ofShown(table.after(selection.prefix(), null).filter(it -> selection.has(it.name()))));
-            List<Property> properties = exported(table, application, selection.prefix(), selection::has);
-            Predicate<String> isSecret = secretsIn(table, application);
-            String text = isOfFlags ? FlagdFile.of(properties, isSecret, call.memory()::add).write(format, call.memory()::add)
-                    : format.write(properties, isSecret, call.memory()::add);
+            String text = isOfFlags ? flagsIn(table, selection, call.memory()).write(format, call.memory()::add)
+                    : format.write(exported(table, application, selection.prefix(), selection::has),
+                            secretsIn(table, application), call.memory()::add);
             return Response.ok(text.getBytes(StandardCharsets.UTF_8), format.type().withCharset("UTF-8")).header("ETag",
                     ETags.of(table.revision(), representation));
         });
@@ -176,6 +204,19 @@ public final class PropertyFiles {
                 .map(application::inFile).toList();
     }
 
+    /** A flagd file has no profiles. So in an embedded store, it has an own flag in place of the shared one. */
+    private FlagdFile flagsIn(ConfigTable table, PropertySelection selection, MemoryClaim memory) {
+        Map<String, Property> stored = new TreeMap<>();
+        for (Property property : exported(table, new ApplicationFile(null, List.of(), false), selection.prefix(),
+                selection::has)) {
+            stored.merge(ParsedName.of(property.name()).withoutProfile(), property,
+                    (one, other) -> one.name().startsWith("%") ? one : other);
+        }
+        HiddenValues hidden = client.hidden();
+        return FlagdFile.of(stored.values().stream().map(ApplicationFile::withoutProfile).toList(),
+                name -> hidden.include(stored.get(name)), memory::add);
+    }
+
     private Predicate<String> secretsIn(ConfigTable table, ApplicationFile application) {
         HiddenValues hidden = client.hidden();
         return name -> hidden.include(table.properties().get(application.stored(name)));
@@ -189,7 +230,8 @@ public final class PropertyFiles {
             call.checks().addViolation("ifMatch", "must be an ETag instead of * if there is an Idempotency-Key");
         }
         String named = call.oneOf("format", IMPORTED_FORMATS);
-        ImportOptions options = ImportOptions.of(call, request, FlagdFile.FORMAT.equals(named));
+        ImportOptions options = ImportOptions.of(call, request, FlagdFile.FORMAT.equals(named),
+                new NamespaceAccess(call, client).embedding());
         Caller caller = Caller.of(call);
         if (options.replaces()) {
             caller.requireWriteBelow(options.prefix());
@@ -230,8 +272,8 @@ public final class PropertyFiles {
         application.requireOneApplication(application.running(builds.get()));
         ClientVisibleState state = client.state();
         ConfigTable table = state.permanentAt(state.revision());
-        FlagdFile stored = FlagdFile.of(exported(table, application, options.prefix(), name -> true),
-                secretsIn(table, application), memory::add);
+        FlagdFile stored = flagsIn(table, options.ownPrefix() == null ? PropertySelection.of(options.prefix())
+                : new PropertySelection("", options::covers, null), memory);
         FileValueCollector file = FlagdFile.read(text, format, limits).values(stored, limits);
         return FileContent.of(application.stored(file.byName(), name -> false));
     }
@@ -288,6 +330,8 @@ public final class PropertyFiles {
         SortedMap<String, @Nullable String> inFile = new TreeMap<>(file.values());
         inFile.keySet().removeIf(it -> options.ignores(it, names));
         SortedMap<String, @Nullable String> values = options.application().stored(inFile, isSecret);
+        // The name of an embedding application is not one of the profiles that an import leaves out.
+        inFile.keySet().stream().filter(options::coversAsOwn).forEach(name -> values.put(name, inFile.get(name)));
         if (!options.application().namesProfiles()) {
             running.forEach(
                     build -> requireSameValues(options, inFile, values, options.application().asReadBy(build), isSecret));
@@ -336,13 +380,30 @@ public final class PropertyFiles {
         Uni<ResponseBuilder> attempt = Uni.createFrom()
                 .deferred(() -> client.read(ReadOptions.LINEARIZABLE.withTimeout(request.timeLeft())))
                 .plug(ResultDelivery.on(request.memory().workers()))
-                .flatMap(state -> write(file, request, state.narrowedTo(file.options().prefix())));
+                .flatMap(state -> {
+                    Import stored = withStoredNames(file, state);
+                    return write(stored, request, state.narrowedTo(stored.commonPrefix()));
+                });
         return !request.matchesAnyRevision() || request.timing().trial() != null ? attempt
                 : attempt.onFailure(RevisionMismatch.class).retry().until(mismatch -> !request.timing().timeout().isOver())
                         .onFailure(RevisionMismatch.class)
                         .transform(mismatch -> new LimitExceeded(LimitExceeded.Kind.TOO_MANY_REQUESTS,
                                 "Nothing was imported, because other writes kept changing the store. Retry later, or with a longer "
                                         + "timeout"));
+    }
+
+    /** By the revision on which the import is based, so that its repetition gets the same names. */
+    private Import withStoredNames(Import file, ClientVisibleState state) {
+        String ownPrefix = file.options().ownPrefix();
+        if (ownPrefix == null) {
+            return file;
+        }
+        Import stored = file.in(client.namespace(state).asOf(file.request().matchedRevision()));
+        Caller caller = file.request().caller();
+        if (file.options().replaces() && stored.commonPrefix().isEmpty()) {
+            caller.requireWriteBelow(ownPrefix);
+        }
+        return permitted(stored, caller);
     }
 
     private Uni<ResponseBuilder> write(Import file, WriteRequest request, ClientVisibleState state) {
@@ -407,7 +468,7 @@ public final class PropertyFiles {
      */
     private Uni<ResponseBuilder> repeated(Import file, WriteRequest request, ClientVisibleState state) {
         Long done = client.writer().revisionOfFirstAttempt(request.write(ImportWrite.KIND, request.transaction(null, List.of())
-                .expecting(request.matchedRevision()).withExpectedPrefix(file.options().prefix())));
+                .expecting(request.matchedRevision()).withExpectedPrefix(file.commonPrefix())));
         if (done == null) {
             throw new RevisionMismatch(Outcome.WHOLE_STATE, state.revision());
         }

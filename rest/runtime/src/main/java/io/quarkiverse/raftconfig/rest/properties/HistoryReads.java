@@ -25,6 +25,7 @@ import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
 import io.quarkiverse.raftconfig.properties.state.PlanEvent;
 import io.quarkiverse.raftconfig.properties.state.Proposal;
 import io.quarkiverse.raftconfig.rest.access.Caller;
+import io.quarkiverse.raftconfig.rest.access.NamespaceAccess;
 import io.quarkiverse.raftconfig.rest.access.PropertySelection;
 import io.quarkiverse.raftconfig.rest.access.Rights;
 import io.quarkiverse.raftconfig.rest.http.ApiCall;
@@ -46,12 +47,14 @@ public final class HistoryReads {
         this.client = client;
     }
 
-    public Uni<ResponseBuilder> ofProperty(ApiCall call, String name) {
-        Caller.of(call).requireRead(name);
-        call.checks().name("name", name);
+    public Uni<ResponseBuilder> ofProperty(ApiCall call, String asked) {
+        Caller.of(call).requireRead(asked);
+        call.checks().name("name", asked);
         int limit = call.limit();
         PageCursor cursor = call.cursor();
-        return read(call, PropertySelection.of(name)).map(state -> {
+        return read(call).map(whole -> {
+            String name = new NamespaceAccess(call, client).stored(asked, whole, whole.revision());
+            ClientVisibleState state = PropertySelection.of(name).narrow(whole);
             List<Revision> revisions = state.historyOf(name);
             PlannedChange planned = state.planOf(name);
             Optional<Proposal> proposal = state.proposals().stream().filter(it -> it.names().contains(name)).findFirst();
@@ -75,7 +78,7 @@ public final class HistoryReads {
         int limit = call.limit();
         PageCursor cursor = call.cursor();
         Caller caller = Caller.of(call);
-        PropertySelection selection = caller.select(prefix).containing(call.get("contains"));
+        PropertySelection selection = new NamespaceAccess(call, client).select(prefix).containing(call.get("contains"));
         String by = Objects.requireNonNullElse(call.get("by"), "").toLowerCase(Locale.ROOT);
         Instant since = time(call, "since", Instant.MIN);
         Instant until = time(call, "until", Instant.MAX);
@@ -109,7 +112,7 @@ public final class HistoryReads {
 
     public Uni<ResponseBuilder> revision(ApiCall call, String number) {
         Caller caller = Caller.of(call);
-        PropertySelection selection = caller.select(call.storedPrefix());
+        PropertySelection selection = new NamespaceAccess(call, client).select(call.storedPrefix());
         Long revision = call.checks().revision("revision", number);
         return read(call).map(whole -> {
             ClientVisibleState state = selection
@@ -130,7 +133,7 @@ public final class HistoryReads {
     }
 
     public Uni<ResponseBuilder> diff(ApiCall call) {
-        PropertySelection selection = Caller.of(call).select(call.storedPrefix());
+        PropertySelection selection = new NamespaceAccess(call, client).select(call.storedPrefix());
         Long first = call.revision("from");
         Long second = call.revision("to");
         if (call.get("from") == null) {

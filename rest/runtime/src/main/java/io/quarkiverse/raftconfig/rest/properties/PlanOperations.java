@@ -12,6 +12,7 @@ import io.quarkiverse.raftconfig.properties.command.Transaction;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.properties.state.PlanEvent;
 import io.quarkiverse.raftconfig.rest.access.Caller;
+import io.quarkiverse.raftconfig.rest.access.NamespaceAccess;
 import io.quarkiverse.raftconfig.rest.access.PropertySelection;
 import io.quarkiverse.raftconfig.rest.access.Rights;
 import io.quarkiverse.raftconfig.rest.access.Rights.Right;
@@ -41,7 +42,7 @@ public final class PlanOperations {
 
     public Uni<ResponseBuilder> list(ApiCall call) {
         Caller caller = Caller.of(call);
-        PropertySelection selection = caller.select(call.storedPrefix());
+        PropertySelection selection = new NamespaceAccess(call, client).select(call.storedPrefix());
         return client.read(call.readOptions()).plug(ResultDelivery.on(call.memory().workers())).map(state -> {
             List<PlannedChange> plans = state.plans().stream().filter(it -> selection.has(it.name())).toList();
             call.memory().add(plans.stream().mapToLong(it -> MemoryEstimates.ofShown(it.name(), it.value())));
@@ -58,7 +59,8 @@ public final class PlanOperations {
         return selection.has(name) && (event.reason() == null || !selection.isFiltered() || rights.cover(Right.READ, name));
     }
 
-    public Uni<ResponseBuilder> cancel(ApiCall call, String name) {
+    public Uni<ResponseBuilder> cancel(ApiCall call, String asked) {
+        String name = call.hasStoredNames() ? asked : client.namespace(client.state()).planned(asked);
         Caller.of(call).requireWrite(name);
         call.checks().name("name", name);
         WriteRequest request = WriteRequest.of(call, WriteRoute.CANCEL);

@@ -4,6 +4,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
@@ -21,6 +23,7 @@ import io.quarkiverse.raftconfig.api.properties.PropertyView;
 import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
 import io.quarkiverse.raftconfig.properties.state.ConfigTable;
 import io.quarkiverse.raftconfig.rest.access.Caller;
+import io.quarkiverse.raftconfig.rest.access.NamespaceAccess;
 import io.quarkiverse.raftconfig.rest.access.PropertySelection;
 import io.quarkiverse.raftconfig.rest.http.ApiCall;
 import io.quarkiverse.raftconfig.rest.http.ETags;
@@ -47,15 +50,20 @@ public final class PropertyReads {
         int limit = call.limit();
         PageCursor cursor = call.cursor();
         Long revision = call.revision("revision");
-        PropertySelection selection = Caller.of(call).select(prefix);
+        NamespaceAccess namespace = new NamespaceAccess(call, client);
+        PropertySelection selection = namespace.select(prefix);
         ReadOptions options = call.readOptions();
         // The cursor may be from another node, and this one may not have its revision yet.
-        Uni<ConfigTable> table = cursor == null
-                ? read(call, options, revision).map(state -> at(revision, selection.narrow(state)))
+        Uni<ClientVisibleState> read = cursor == null ? read(call, options, revision)
                 : read(call, ReadOptions.LOCAL.withMinRevision(cursor.revision()).withTimeout(options.timeout()),
-                        cursor.revision())
-                        .map(state -> selection.narrow(state).at(cursor.revision()));
-        return table.flatMap(it -> page(call, selection, limit, cursor, it));
+                        cursor.revision());
+        return read.flatMap(state -> {
+            ConfigTable table = cursor == null ? at(revision, selection.narrow(state))
+                    : selection.narrow(state).at(cursor.revision());
+            Predicate<String> isHidden = namespace.hidden(state, table.revision());
+            return page(call, prefix, limit, table, table.after(selection.prefix(), cursor == null ? null : cursor.after())
+                    .filter(it -> selection.has(it.name()) && !isHidden.test(it.name())));
+        });
     }
 
     /** The properties of an earlier {@code revision} are computed from the history, so that continues on a worker thread. */
@@ -69,8 +77,11 @@ public final class PropertyReads {
         MediaType type = MediaTypes.accepted(call.headers(), MediaTypes.JSON, MediaTypes.TEXT);
         call.checks().name("name", name);
         Long revision = call.revision("revision");
-        return read(call, call.readOptions(), revision)
-                .map(state -> found(name, at(revision, state.narrowedTo(name)), type, call.headers()));
+        return read(call, call.readOptions(), revision).map(state -> {
+            String stored = new NamespaceAccess(call, client).stored(name, state,
+                    revision == null ? state.revision() : revision);
+            return found(stored, at(revision, state.narrowedTo(stored)), type, call.headers());
+        });
     }
 
     /** @param named null for the newest revision */
@@ -82,22 +93,19 @@ public final class PropertyReads {
         return state.at(revision);
     }
 
-    private Uni<ResponseBuilder> page(ApiCall call, PropertySelection selection, int limit, @Nullable PageCursor cursor,
-            ConfigTable table) {
+    private Uni<ResponseBuilder> page(ApiCall call, String prefix, int limit, ConfigTable table, Stream<Property> listed) {
         if (ETags.name(call.headers().getRequestHeader("If-None-Match"), table.revision(), 0)) {
             return Uni.createFrom().item(Response.notModified().header("ETag", ETags.of(table.revision())));
         }
-        List<Property> properties = table.after(selection.prefix(), cursor == null ? null : cursor.after())
-                .filter(it -> selection.has(it.name())).limit(limit + 1L).toList();
+        List<Property> properties = listed.limit(limit + 1L).toList();
         // Without a look at each character, because this is the event loop.
         long length = properties.stream().mapToLong(it -> it.value().length()).sum();
         return call.memory().compute(MemoryEstimates.ofPage(properties.size(), length),
-                () -> page(call, selection, limit, table, properties));
+                () -> page(call, prefix, limit, table, properties));
     }
 
     /** @param properties one more than {@code limit} if there is a next page */
-    private ResponseBuilder page(ApiCall call, PropertySelection selection, int limit, ConfigTable table,
-            List<Property> properties) {
+    private ResponseBuilder page(ApiCall call, String prefix, int limit, ConfigTable table, List<Property> properties) {
         List<PropertyView> list = new ArrayList<>();
         // What is planned is shown with its property.
         Map<String, PlannedChange> plans = new HashMap<>();
@@ -118,7 +126,7 @@ public final class PropertyReads {
         String next = properties.size() == list.size() ? null
                 : new PageCursor(table.revision(), list.getLast().name()).toString();
         return Responses.ok(new PropertyPage(table.revision(), list, next)).header("ETag", ETags.of(table.revision()))
-                .header("Link", next == null ? null : link(call, selection.prefix(), limit, next));
+                .header("Link", next == null ? null : link(call, prefix, limit, next));
     }
 
     /** The header {@code Link}, for the next page. */

@@ -41,6 +41,9 @@ record WriteChoices(Set<Write.Option> options, Map<WriteRule, Choice> ofRules) {
         if (passwords != null) {
             options.add(passwords.equals("secret") ? Write.Option.SECRET_PASSWORDS : Write.Option.READABLE_PASSWORDS);
         }
+        if (call.hasStoredNames()) {
+            options.add(Write.Option.STORED_NAMES);
+        }
         return options;
     }
 

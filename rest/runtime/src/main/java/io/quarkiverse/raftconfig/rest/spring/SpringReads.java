@@ -135,8 +135,9 @@ public final class SpringReads {
         Set<String> lists = new HashSet<>();
         shown.keySet().forEach(name -> lists.addAll(ParsedName.of(name).listsAround()));
         shown.values()
-                .removeIf(it -> lists.contains(it.name()) || names.isProtected(it.name())
-                        || SecretClassifier.isStoredSecret(it, names));
+                .removeIf(
+                        it -> lists.contains(it.name()) || names.isProtected(it.name()) || names.isSettingOfEmbedding(it.name())
+                                || SecretClassifier.isStoredSecret(it, names));
         return new ConfigTable(table.revision(), shown);
     }
 }

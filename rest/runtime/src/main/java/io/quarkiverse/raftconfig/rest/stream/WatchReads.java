@@ -8,6 +8,7 @@ import jakarta.ws.rs.core.Response.ResponseBuilder;
 
 import io.quarkiverse.raftconfig.ReadOptions;
 import io.quarkiverse.raftconfig.rest.access.Caller;
+import io.quarkiverse.raftconfig.rest.access.NamespaceAccess;
 import io.quarkiverse.raftconfig.rest.access.PropertySelection;
 import io.quarkiverse.raftconfig.rest.http.ApiCall;
 import io.quarkiverse.raftconfig.rest.http.MediaTypes;
@@ -51,14 +52,15 @@ public final class WatchReads {
         String clusterId = call.checks().matching(CLUSTER_ID, "clusterId", call.get("clusterId"),
                 "must be the id of a cluster");
         ReadOptions options = call.readOptions();
-        PropertySelection selection = Caller.of(call).select(prefix);
+        PropertySelection selection = new NamespaceAccess(call, client).select(prefix);
         if (call.context().request().method().equals(HttpMethod.HEAD)) {
             return Uni.createFrom().item(Response.ok().type(MediaTypes.EVENTS));
         }
         // An EventSource that reconnects sends both: the original URL with from, and the id of its last event.
         Long after = lastEventId == null ? from : lastEventId;
-        return stream(Caller.of(call), selection, after == null ? WatchParameters.withSnapshot(prefix, options)
-                : WatchParameters.after(after, prefix, options).in(clusterId == null ? "" : clusterId), call.context());
+        return stream(Caller.of(call), selection, after == null ? WatchParameters.withSnapshot(selection.prefix(), options)
+                : WatchParameters.after(after, selection.prefix(), options).in(clusterId == null ? "" : clusterId),
+                call.context());
     }
 
     /** Completes at the end of the stream; Quarkus REST then ends the response. Fails if the watch can't start. */

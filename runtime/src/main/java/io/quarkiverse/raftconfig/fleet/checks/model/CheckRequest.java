@@ -135,6 +135,14 @@ public record CheckRequest(Topic topic, long revision, List<Change> changes, Lis
                 .replacingSecretValues((name, value) -> isRead.test(name) ? value : null);
     }
 
+    /** The changes of other names become removals, so that the application still says how it uses these names. */
+    public CheckRequest withValuesOf(Predicate<String> names) {
+        UnaryOperator<List<Change>> shown = all -> all.stream()
+                .map(it -> names.test(it.name()) ? it : new Change(it.name(), null, Expectation.none())).toList();
+        return new CheckRequest(topic, revision, shown.apply(changes), shown.apply(otherwise), secrets, isTemporary, proposal,
+                secretValues, isRehearsed);
+    }
+
     /** The characters of the names and values that it sets, without those of secrets. */
     public long newValuesLength() {
         return Stream.concat(changes.stream(), otherwise.stream())

@@ -86,7 +86,7 @@ final class ApplicationFilter {
     /** The part of a trial that the holder gets; null if the trial has nothing for it. */
     FeedFrame.@Nullable Try down(FeedFrame.Try request) {
         FeedFrame.About about = request.about();
-        List<String> names = about == null ? List.of() : about.names().stream().filter(scope::covers).toList();
+        List<String> names = about == null ? List.of() : about.names().stream().filter(projection::covers).toList();
         if (names.isEmpty() && !trials.contains(request.trial())) {
             return null;
         } else if (request.step() == FeedFrame.Step.OVER) {
@@ -109,17 +109,17 @@ final class ApplicationFilter {
 
     private Bytes triedChanges(Bytes encoded, long revision) {
         Transaction all = (Transaction) CommandCodec.decode(encoded.toArray());
-        List<Change> changes = all.changes().stream().filter(it -> scope.covers(it.name()))
+        List<Change> changes = all.changes().stream().filter(it -> projection.covers(it.name()))
                 .map(it -> projection.forHolders(it, revision + 1)).toList();
         return Bytes.wrap(CommandCodec.encode(new Transaction("", null, null, changes)));
     }
 
-    /** The same request, with only the secrets that the holder may read, and encrypted for it. */
+    /** The same request, with only the values that the holder may read. Its secrets are encrypted for the holder. */
     FeedRequest.Check down(FeedRequest.Check request) {
         CheckRequest asked = request.checkRequest();
         return asked == null ? request
-                : new FeedRequest.Check(request.build(), asked.replacingSecretValues(
-                        (name, value) -> !scope.covers(name) || scope.excludesSecret(name) ? null
+                : new FeedRequest.Check(request.build(), asked.withValuesOf(projection::covers).replacingSecretValues(
+                        (name, value) -> !projection.covers(name) || scope.excludesSecret(name) ? null
                                 : projection.forHolders(new Change(name, value, Expectation.none()), asked.revision() + 1)
                                         .value()));
     }

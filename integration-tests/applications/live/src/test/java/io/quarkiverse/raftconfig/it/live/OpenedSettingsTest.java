@@ -88,7 +88,7 @@ class OpenedSettingsTest {
         assertThat(put(name, value).expect(201).json().path("effect").asText()).isEqualTo("restart");
 
         assertThat(config.getValue(name, String.class)).isEqualTo(value);
-        assertThat(API.put(name, value).expect(422).body()).contains("for one application");
+        assertThat(API.put(name, value).expect(200).json().path("name").asText()).isEqualTo("%shop." + name);
     }
 
     @Test

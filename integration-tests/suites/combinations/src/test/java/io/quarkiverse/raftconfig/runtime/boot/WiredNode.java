@@ -149,8 +149,9 @@ public final class WiredNode {
         }
 
         private ValidatedSettings settings() {
-            Map<String, String> settings = new HashMap<>(Map.of("application", name, "followers.settings", "true",
-                    "names.trial", String.join(",", tried), "names.approval", String.join(",", approved)));
+            Map<String, String> settings = new HashMap<>(
+                    Map.of("application", name, "embedded", "false", "followers.settings", "true",
+                            "names.trial", String.join(",", tried), "names.approval", String.join(",", approved)));
             settings.putAll(others);
             if (protectedNames != null) {
                 settings.put("names.protected", String.join(",", protectedNames));

@@ -261,6 +261,10 @@ export class Api {
         }
         /** @type {Record<string, string>} */
         const sent = { ...headers };
+        if (path !== 'import' && path !== 'export') {
+            // The pages have chosen between an own and a shared property already. Files have the names of the application.
+            sent.Prefer = sent.Prefer ? `${sent.Prefer}, names=stored` : 'names=stored';
+        }
         if (this.#token) {
             sent.Authorization = `Bearer ${this.#token}`;
         }
