@@ -75,9 +75,10 @@ class DocsTest {
         try (Stream<Path> files = Files.list(ROOT.resolve("examples/orders/src/main/java/com/acme/orders"))) {
             sample = files.map(DocsTest::text).collect(Collectors.joining());
         }
-        Pattern set = Pattern.compile("raft-config set (?:flags\\.)?([a-z][\\w.-]+) .*--app orders");
-        // These show a typo, secrets that the sample does not read, and a name that an environment variable sets.
-        List<String> missingOnPurpose = List.of("shop.baner", "max-itmes", "bank.key", "mail.password", "region");
+        Pattern set = Pattern.compile("raft-config set (?:flags\\.)?([a-z][\\w.-]+) ");
+        // These show a typo, secrets that the sample does not read, and a name that an environment variable sets, or another service has.
+        List<String> missingOnPurpose = List.of("shop.baner", "max-itmes", "bank.key", "mail.password", "region",
+                "rate-limit", "orders.open");
 
         for (String page : List.of("how-to/change-values", "how-to/safe-changes", "how-to/flags",
                 "how-to/webhooks", "how-to/other-applications", "concepts/which-value-wins")) {

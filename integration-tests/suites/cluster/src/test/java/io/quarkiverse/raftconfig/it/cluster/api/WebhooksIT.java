@@ -114,14 +114,14 @@ class WebhooksIT {
     void aTeamConnectsItsChatAsOnThePage() {
         try (Cluster store = start(1)) {
             // when it adds a webhook, tests it, and changes a value
-            String added = shell.run("echo " + receiver.origin() + "/chat | " + block("Add a webhook", 0)).success();
+            String added = shell.run("echo " + receiver.origin() + "/chat | " + command("Add a webhook")).success();
             String id = added.replaceFirst("(?s)Added the webhook (\\w+) .*", "$1");
             String tested = shell.run(block("Add a webhook", 2).replace("3fa9c1d2e07b55aa", id)).success();
-            shell.run(block("See a change in the chat", 0).strip() + " --accept unchecked").success();
+            shell.run(command("See a change in the chat").strip() + " --accept unchecked").success();
 
             // then
             soon().until(() -> receiver.requests("/chat").size() == 2);
-            System.out.println(added + tested + shell.run(block("Find out why no event arrives", 0)).success()
+            System.out.println(added + tested + shell.run(command("Find out why no event arrives")).success()
                     + receiver.requests("/chat"));
             assertThat(tested).isEqualTo(block("Add a webhook", 3).replace("200", "204"));
             assertThat(receiver.requests("/chat").get(1).json().getString("text")).isEqualTo("""
@@ -207,6 +207,10 @@ class WebhooksIT {
 
     private Set<String> ids() {
         return receiver.requests("/events").stream().map(Received::id).collect(Collectors.toSet());
+    }
+
+    private static String command(String heading) {
+        return StorePage.forApplication(block(heading, 0), "orders");
     }
 
     private static String block(String heading, int index) {

@@ -102,7 +102,8 @@ class CommandLineIT {
                 block(page, "Remove a value", 0).strip() + " --dry-run",
                 block(page, "See what is stored", 2),
                 block(page, "Read the history", 0),
-                block(page, "See what a service uses", 0)).map(it -> SHELL.runChecked(it).success()).toList();
+                block(page, "See what a service uses", 0))
+                .map(it -> SHELL.runChecked(StorePage.forApplication(it, "orders")).success()).toList();
 
         assertThat(printed.get(0)).contains("~ shop.banner: ", "\"Sale\" (live");
         assertThat(printed.get(1)).isEqualTo("Sale\n");
@@ -158,8 +159,8 @@ class CommandLineIT {
                 echo canary | raft-config set bank.key --app billing --secret
                 echo canary | raft-config set mail.key --app billing --secret
                 echo own | raft-config set mail.key --app billing --secret --store production""").success();
-        String diff = block("how-to/files.md", "Compare and promote", 0).replace("orders", "billing").strip();
-        String promote = block("how-to/files.md", "Compare and promote", 2).replace("orders", "billing").strip()
+        String diff = StorePage.forApplication(block("how-to/files.md", "Compare and promote", 0), "billing").strip();
+        String promote = StorePage.forApplication(block("how-to/files.md", "Compare and promote", 2), "billing").strip()
                 + " --accept unchecked";
         assertThat(SHELL.run(diff + " --exit-code").failure(6))
                 .contains("4 differences", "+ bank.key: (secret)", "+ size: \"1\"")

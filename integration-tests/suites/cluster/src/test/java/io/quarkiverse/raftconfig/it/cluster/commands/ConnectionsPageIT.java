@@ -183,7 +183,7 @@ class ConnectionsPageIT {
     }
 
     private static String block(String heading, int index) {
-        return StorePage.blocks("how-to/connections.md", heading).get(index).stripIndent();
+        return StorePage.forApplication(StorePage.blocks("how-to/connections.md", heading).get(index).stripIndent(), "orders");
     }
 
     private static String withRevision(String command, long revision) {

@@ -30,7 +30,7 @@ import io.quarkiverse.raftconfig.it.cluster.fixtures.ThreeReplicas;
 
 /**
  * The commands of {@code docs/how-to/files.md}, with a Git repository. Staging has three members, and production one. Both are
- * embedded in the shop, so the commands have the options that the page gives for such a store. Needs {@code git}.
+ * embedded in the shop. Needs {@code git}.
  */
 @Tag("processes")
 class GitPageIT {
@@ -43,7 +43,7 @@ class GitPageIT {
     private static final Replica STAGING = CLUSTERS.get(0).replicas().getFirst();
     private static final Replica PRODUCTION = CLUSTERS.get(1).replicas().getFirst();
     private static final int HISTORY = 10;
-    private static final String APPLY = "raft-config apply %1$s/%2$s.properties --store %1$s --prefix %2$s. --yes";
+    private static final String APPLY = "raft-config apply %1$s/%2$s.properties --store %1$s --yes";
 
     private final Path repository;
     private final Shell shell;
@@ -141,12 +141,13 @@ class GitPageIT {
     @Test
     void twoTeamsLeaveEachOtherAlone() throws Exception {
         commit("staging/seller.properties", "seller.name=Mugs\n");
-        assertThat(run(APPLY.formatted("staging", "seller")).success()).contains("(after a restart,");
-        apply().success();
+        assertThat(run(APPLY.formatted("staging", "seller") + " --prefix seller.").success()).contains("(after a restart,");
+        String applyShop = APPLY.formatted("staging", "shop") + " --prefix shop.";
+        run(applyShop).success();
         assertThat(values(STAGING)).isEqualTo(Map.of("seller.name", "Mugs", "shop.discount-percent", "10"));
 
         commit("staging/shop.properties", "shop.discount-percent=10\nseller.name=Cups\n");
-        assertThat(apply().failure(1)).contains("! seller.name is not below the prefix shop.");
+        assertThat(run(applyShop).failure(1)).contains("! seller.name is not below the prefix shop.");
     }
 
     @Test
@@ -229,8 +230,7 @@ class GitPageIT {
 
     /** @param index among the blocks in this language after the heading */
     private static String block(String heading, String language, int index) throws IOException {
-        String page = Files.readString(PAGE).replace("--app orders", "--prefix shop.")
-                .replace("/orders.properties", "/shop.properties");
+        String page = Files.readString(PAGE).replace("/orders.properties", "/shop.properties");
         return Pattern.compile("(?s)```" + language + "\n(.*?)```").matcher(page.substring(page.indexOf("## " + heading)))
                 .results().toList().get(index).group(1);
     }

@@ -61,7 +61,8 @@ class StoreRunIT {
             service.awaitReady(Cluster.START_TIMEOUT);
             Files.createSymbolicLink(directory.resolve("src"), StorePage.ROOT.resolve("integration-tests/app/src"));
             List<String> blocks = StorePage.blocks("how-to/files.md", "Import the file of a service");
-            List<String> printed = (blocks.getFirst() + "raft-config set shop.banner Hello --app orders").lines()
+            List<String> printed = StorePage.forApplication(blocks.getFirst() + "raft-config set shop.banner Hello", "orders")
+                    .lines()
                     .map(it -> shell.runChecked(exports + "echo y | " + it).success()).toList();
 
             // then it uses them
