@@ -136,6 +136,20 @@ class OneNamespaceIT {
     }
 
     @Test
+    void aSettingThatTunesTheServiceStaysWithItToo() {
+        String tuned = "quarkus.transaction-manager.default-transaction-timeout";
+        for (String store : List.of("staging", "production")) {
+            assertThat(run("set " + tuned + " 20s --store " + store)).contains("after a restart").doesNotContain("shared");
+            assertThat(run("get " + tuned + " --effective --store " + store)).endsWith("\n20s\n");
+        }
+
+        run("set till.drawers 4 --await-all");
+
+        assertThat(seenByReports()).contains("till.drawers").doesNotContain(tuned);
+        run("unset " + tuned + " --store staging");
+    }
+
+    @Test
     void aSharedValueBehindAnOwnOneStaysWithTheOtherApplications() throws IOException {
         // given a name in both layers
         run("set till.drawers 2");
