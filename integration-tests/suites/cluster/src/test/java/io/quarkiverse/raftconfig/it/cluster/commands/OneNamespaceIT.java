@@ -158,7 +158,7 @@ class OneNamespaceIT {
 
         // when a file without a name is applied, then it changes only what the service uses
         Files.writeString(HOME.resolve("both.properties"), "till.drawers=5\n");
-        assertThat(run("apply both.properties --drift overwrite --yes --await-all")).contains("1 change");
+        assertThat(run("apply both.properties --drift overwrite --yes --await-all")).contains("\"3\" -> \"5\" (live");
         assertThat(run("get till.drawers --effective")).endsWith("\n5\n");
         assertThat(run("get till.drawers --effective --app reports")).endsWith("\n2\n");
 
