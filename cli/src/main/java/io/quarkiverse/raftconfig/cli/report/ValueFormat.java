@@ -87,7 +87,8 @@ public final class ValueFormat {
      * @param winner the {@code shadowedBy} of a response
      */
     public static boolean isLogFilter(UsageView.Shadow winner, String name) {
-        return winner.name().startsWith("quarkus.log.") && !name.endsWith(winner.name());
+        String setting = OwnNames.withoutProfile(winner.name());
+        return setting.startsWith("quarkus.log.") && !setting.equals(OwnNames.withoutProfile(name));
     }
 
     /** Without the fraction of a second. */

@@ -131,6 +131,8 @@ public record WriteReport(Remedies remedies, @Nullable String application, @Null
         report.add("Cancelled plans", checks.cancelled(), it -> "! " + ChangeLines.plan(it));
         report.add("Plans", response.plans(), it -> (it.event().equals("PLANNED") ? "+ " : "- ") + ChangeLines.plan(it.plan()));
         report.add("Changes", listsChanges ? changes : List.of(), it -> ChangeLines.of(it, List.of()));
+        report.add("A higher level still filters the log. To lower it", new LogFilterAdvice(store, application).of(changes),
+                it -> it);
         report.warn("Why a restart is needed", restartAdvice == null ? List.of() : restartAdvice.of(changes(stored)));
         report.add("Tried on", triedOn(response.outcome().trial()), it -> it);
         Stream<Entry> keptDrift = driftByKept.getOrDefault(true, List.of()).stream()
