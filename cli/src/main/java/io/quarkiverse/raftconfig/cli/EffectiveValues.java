@@ -62,11 +62,14 @@ final class EffectiveValues {
                             + (context.application == null ? "" : " --app " + application)
                             + " --effective."
                     : "Nothing is stored for " + name + ", and " + application
-                            + " reports no value for it. It reports only the properties that it declares.");
+                            + " reports no value for it. It reports only the properties that it declares or reads.");
         });
     }
 
-    /** Returns {@code application}, {@code build} and {@code properties}, sorted by name. */
+    /**
+     * Returns {@code application}, {@code build}, the {@code properties} with a value, and the further names that can be
+     * changed as {@code notSet}. Both lists are sorted by name.
+     */
     Json read(String prefix) {
         return read(prefix, prefix.contains("["));
     }
@@ -81,6 +84,7 @@ final class EffectiveValues {
         }
         StartupValues fixed = new StartupValues(build);
         fixed.describe().forEach(it -> context.terminal().note(it + "."));
+        boolean mayHaveValues = lacksSharedValues(build) || schema.deployed() == null || !fixed.describe().isEmpty();
         SortedMap<String, Json> byName = new TreeMap<>();
         CollectionForms forms = new CollectionForms(schema);
         for (SchemaView.Deployed value : Objects.requireNonNullElse(schema.deployed(), List.<SchemaView.Deployed> of())) {
@@ -93,11 +97,25 @@ final class EffectiveValues {
         context.readPages(stored, ApplicationProperties.class, Integer.MAX_VALUE).value().properties()
                 .forEach(it -> add(it, byName, forms, fixed));
         byName.keySet().removeAll(forms.superseded(byName, prefersElements));
+        Declarations declarations = new Declarations(schema);
+        List<Json> notSet = declarations.besides(byName.keySet()).stream().filter(name -> name.startsWith(prefix))
+                .map(name -> declarations.describe(Json.EMPTY.with("name", name)))
+                .map(it -> mayHaveValues ? it.with("unknown", true) : it).toList();
         byName.keySet().removeIf(name -> !name.startsWith(prefix));
         build.restartPending().names()
                 .forEach(name -> byName.computeIfPresent(name, (same, it) -> it.with("restartPending", true)));
-        return Json.EMPTY.with("application", application).with("build", build.id()).with("properties",
-                List.copyOf(byName.values()));
+        return Json.EMPTY.with("application", application).with("build", build.id())
+                .with("properties", byName.values().stream().map(declarations::describe).toList()).with("notSet", notSet);
+    }
+
+    /** The store leaves out the values that the user may not read, although the application gets them. */
+    private boolean lacksSharedValues(BuildView build) {
+        boolean lacks = context.store().tryToReadCaller().lacksSomeOf(build.profiles());
+        if (lacks) {
+            context.terminal().note("You may not read all shared values. Where " + application
+                    + " has no stored value of its own, it may use a shared one that is not shown.");
+        }
+        return lacks;
     }
 
     /** Adds a stored property, or the value that the application gets in its place. */
@@ -116,6 +134,9 @@ final class EffectiveValues {
             byName.computeIfPresent(name, (same, deployed) -> deployed.with("ignoredBy", usage.ignoredBy()));
         } else if (isFixed && fixed.areNone() && byName.containsKey(name)) {
             byName.computeIfPresent(name, (same, deployed) -> deployed.with("overrides", storedAs));
+        } else if (winner == null && usage.effect().equals("unused") && context.application != null && name.equals(storedAs)) {
+            // The name is protected there, as is a setting of the application that embeds the store.
+            return;
         } else if (isFixed || winner == null) {
             // Without a winner, the name is protected there, or a trial has replaced its value for a while.
             byName.put(name, Json.EMPTY.with("name", name).with("masked", true).with("origin", "unknown")

@@ -13,7 +13,6 @@ import io.quarkiverse.raftconfig.api.properties.PlanList;
 import io.quarkiverse.raftconfig.api.properties.PlanView;
 import io.quarkiverse.raftconfig.api.properties.PropertyPage;
 import io.quarkiverse.raftconfig.api.properties.PropertyView;
-import io.quarkiverse.raftconfig.api.properties.ValueView;
 import io.quarkiverse.raftconfig.cli.client.Json;
 import io.quarkiverse.raftconfig.cli.client.Received;
 import io.quarkiverse.raftconfig.cli.report.OwnNames;
@@ -35,7 +34,7 @@ final class ListCommand implements Runnable {
     @Mixin
     ReadOptions read = new ReadOptions();
 
-    @Option(names = "--effective", description = "The values that the running application gets, and where each comes from.")
+    @Option(names = "--effective", description = "All that you can change in the running application: each value, its type, whether a change is live, and its source.")
     boolean isEffective;
 
     private final CommandContext context;
@@ -48,7 +47,9 @@ final class ListCommand implements Runnable {
     public void run() {
         if (isEffective) {
             Json values = new EffectiveValues(context, read).read(Objects.requireNonNullElse(prefix, ""));
-            context.show(values, () -> tableOfEffective(values));
+            EffectiveTables tables = new EffectiveTables(values, context);
+            context.show(values, tables::lines);
+            context.terminal().note(context.printsJson ? List.of() : tables.closingNote());
             return;
         }
         Received<PropertyPage> all = context.readPages(read.addTo(context.request("GET", "properties").with("prefix", prefix)),
@@ -89,22 +90,6 @@ final class ListCommand implements Runnable {
 
         Table table = new Table("NAME", "VALUE", "REVISION", "BY", "AT", plans.isEmpty() ? "" : "PLAN");
         rows.values().forEach(table::add);
-        return table.lines();
-    }
-
-    private List<String> tableOfEffective(Json values) {
-        Table table = new Table("NAME", "VALUE", "FROM");
-        for (Json property : values.list("properties")) {
-            // There can be hundreds of these.
-            boolean isDefaultOfQuarkus = property.text("origin").equals("default")
-                    && property.text("name").startsWith("quarkus.");
-            if (prefix != null || !isDefaultOfQuarkus) {
-                table.add(property.text("name"),
-                        property.has("masked") && property.has("source") ? "(hidden)"
-                                : ValueFormat.cell(property.as(ValueView.class)),
-                        EffectiveValues.origin(property, context));
-            }
-        }
         return table.lines();
     }
 }

@@ -38,13 +38,13 @@ class EffectiveValuesTest {
 
     @Test
     void listsEachValueWithItsOrigin() {
-        assertThat(user.run("list", "--app", "orders", "--effective").success()).isEqualTo("""
-                NAME      VALUE     FROM
-                file      1         application.properties
-                mounted   2         config/application.properties
-                own       5         its own stored value
-                tried     (hidden)  an unknown source (it overrides the stored %orders.tried)
-                variable  (hidden)  an environment variable (it overrides the stored variable)
+        assertThat(user.run("list", "--app", "orders", "--effective").success()).startsWith("""
+                NAME      VALUE     TYPE     EFFECT   FROM
+                file      1         unknown  unknown  application.properties
+                mounted   2         unknown  unknown  config/application.properties
+                own       5         unknown  unknown  its own stored value
+                tried     (hidden)  unknown  unknown  an unknown source (it overrides the stored %orders.tried)
+                variable  (hidden)  unknown  unknown  an environment variable (it overrides the stored variable)
                 """);
     }
 
@@ -55,7 +55,7 @@ class EffectiveValuesTest {
                  'shadowedBy':{'name':'quarkus.log.min-level','source':'BuildTime RunTime Fixed','value':'DEBUG'}}]}"""));
 
         assertThat(user.run("list", "--app", "orders", "--effective").success()).containsPattern(
-                "quarkus.log.level +DEBUG +quarkus.log.min-level \\(it overrides the stored %orders.quarkus.log.level\\)");
+                "quarkus.log.level +DEBUG +log level +live +quarkus.log.min-level \\(it overrides the stored %orders.quarkus.log.level\\)");
     }
 
     @Test
@@ -92,7 +92,7 @@ class EffectiveValuesTest {
     @Test
     void printsOneValueOnlyIfItIsKnown() {
         assertThat(user.run("get", "own", "--app", "orders", "--effective", "--json").success())
-                .isEqualTo("{\"value\":\"5\",\"name\":\"own\",\"origin\":\"own\",\"storedAs\":\"%orders.own\"}\n");
+                .startsWith("{\"value\":\"5\",\"name\":\"own\",\"origin\":\"own\",\"storedAs\":\"%orders.own\",");
         assertThat(user.run("get", "tried", "--app", "orders", "--effective").failure(1)).contains("can't be shown");
         assertThat(user.run("get", "other", "--app", "orders", "--effective").failure(5)).contains("reports no value");
         assertThat(user.run("get", "own", "--app", "mail", "--effective").failure(5)).contains("No instance of mail runs");
@@ -162,10 +162,10 @@ class EffectiveValuesTest {
         store.at("/applications/orders/effective", json("{'properties':[" + stored + "]}"));
     }
 
-    /** The rows, with one space between their cells. */
+    /** The name, the value and the source of each row, with one space between them. */
     private List<String> list(String prefix) {
         return user.run("list", prefix, "--app", "orders", "--effective").success().lines().skip(1)
-                .map(line -> line.replaceAll(" +", " ")).toList();
+                .map(line -> line.split(" {2,}", -1)).map(cells -> cells[0] + " " + cells[1] + " " + cells[4]).toList();
     }
 
     private User.Run get(String name) {

@@ -1,5 +1,7 @@
 package io.quarkiverse.raftconfig.cli.client;
 
+import java.util.List;
+
 import io.quarkiverse.raftconfig.api.CallerView;
 
 /**
@@ -19,6 +21,13 @@ public record Caller(CallerView view) {
     /** Whether the user is logged in, but may read nothing. False if the store has not answered. */
     public boolean lacksAllRights() {
         return Boolean.TRUE.equals(view.authenticated()) && view.read().isEmpty() && view.readable().isEmpty();
+    }
+
+    /** Whether the user may not read some values that apply with these profiles. False if the store has not answered. */
+    public boolean lacksSomeOf(List<String> profiles) {
+        List<String> shared = view.sharedProfiles();
+        return view.authenticated() != null && !view.readable().contains("") && (shared == null
+                || !profiles.stream().allMatch(it -> shared.contains(it) || view.readable().contains("%" + it + ".")));
     }
 
     /** What to tell a user who {@link #lacksAllRights}. */

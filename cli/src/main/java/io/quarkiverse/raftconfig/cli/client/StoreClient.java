@@ -128,6 +128,11 @@ public final class StoreClient {
         return new Caller(send(Caller.request()).as(CallerView.class));
     }
 
+    /** As {@link #tryToRead}. */
+    public Caller tryToReadCaller() {
+        return new Caller(tryToRead(Caller.request()).as(CallerView.class));
+    }
+
     /** Where and how {@code raft-config login} gets a token; null if the store offers no such login. */
     ProblemView.@Nullable Login loginOffer() {
         try {
@@ -324,7 +329,7 @@ public final class StoreClient {
         ProblemView problem = response.as(ProblemView.class);
         if (response.is("forbidden") && problem.right() != null
                 && (problem.prefixes() == null || problem.prefixes().isEmpty())) {
-            Caller caller = new Caller(tryToRead(Caller.request()).as(CallerView.class));
+            Caller caller = tryToReadCaller();
             if (caller.lacksAllRights()) {
                 lines.add(caller.noRightsMessage());
             }

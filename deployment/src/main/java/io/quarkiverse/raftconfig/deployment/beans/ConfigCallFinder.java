@@ -124,6 +124,12 @@ public final class ConfigCallFinder {
                 .map(it -> it.name().toString('/')).filter(it -> code.type(it) != null);
     }
 
+    /** Whether it is a method of the configuration that takes the name of a property, and not the prefix of a map. */
+    static boolean readsOneName(String owner, String name, String descriptor) {
+        return CONFIGS.contains(owner) && descriptor.startsWith("(Ljava/lang/String;")
+                && !isListing(new Method(owner, name, descriptor));
+    }
+
     private static boolean isListing(Method method) {
         return CONFIGS.contains(method.owner)
                 && (LISTINGS.contains(method.name) || MAP_LOOKUP.matcher(method.name + method.descriptor).lookingAt());

@@ -17,6 +17,7 @@ import org.jboss.jandex.IndexView;
 import io.quarkiverse.raftconfig.deployment.RaftConfigEnabled;
 import io.quarkiverse.raftconfig.deployment.beans.ApplicationCode;
 import io.quarkiverse.raftconfig.deployment.beans.ConfigCallFinder;
+import io.quarkiverse.raftconfig.deployment.beans.ConfigNameFinder;
 import io.quarkiverse.raftconfig.deployment.beans.LiveInjectionPoints;
 import io.quarkiverse.raftconfig.deployment.beans.LiveValueProcessor;
 import io.quarkiverse.raftconfig.deployment.beans.NonReloadableBeansBuildItem;
@@ -108,9 +109,11 @@ public final class SchemaProcessor {
         declarations.addAll(platform.opened(config.open().orElse(List.of())));
         declarations.addAll(platform.tunable(declarations));
         roots.removeIf(it -> (it.prefix() + ".").startsWith(PLATFORM));
-        List<PropertyDeclaration> withListings = Stream.concat(declarations.stream(), listings(index.getIndex())).toList();
+        List<PropertyDeclaration> withReads = Stream
+                .of(declarations.stream(), listings(index.getIndex()), new ConfigNameFinder(code).declarations())
+                .flatMap(it -> it).toList();
         resources.produce(new GeneratedResourceBuildItem(SchemaTextFormat.RESOURCE,
-                SchemaTextFormat.write(roots, withListings).getBytes(StandardCharsets.UTF_8)));
+                SchemaTextFormat.write(roots, withReads).getBytes(StandardCharsets.UTF_8)));
         resources.produce(new GeneratedResourceBuildItem(FixedSettings.RESOURCE,
                 SchemaTextFormat.write(List.of(), platform.phases()).getBytes(StandardCharsets.UTF_8)));
         images.produce(new NativeImageResourceBuildItem(SchemaTextFormat.RESOURCE, FixedSettings.RESOURCE));

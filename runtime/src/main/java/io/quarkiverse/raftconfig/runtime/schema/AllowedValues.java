@@ -44,6 +44,8 @@ record AllowedValues(ClassLoader application) {
         } else if (declaration.has(DeclarationTrait.SCHEDULE_WITH_DEFAULT)) {
             String schedule = String.valueOf(declaration.defaultValue());
             return new Allowed("schedule", "a schedule, by default " + schedule).with("default", schedule);
+        } else if (declaration.type().equals(ValueType.UNKNOWN) && declaration.has(DeclarationTrait.READ_BY_NAME)) {
+            return new Allowed("text that the code of the application can convert", Map.of());
         } else if (converter == null) {
             return of(declaration.type());
         }

@@ -48,6 +48,8 @@ public enum DeclarationTrait {
     LIBRARY,
     /** Its class lists the names of the configuration, and may read any of them. It declares no property. */
     LISTING,
+    /** Its code passes this name to {@code Config}. It declares no property, because that code may expect any value. */
+    READ_BY_NAME,
     /** Of Spring's {@code @ConfigurationProperties} that nothing injects. */
     NOT_INJECTED,
     /** Of a mapping with {@code @StaticInitSafe}. Quarkus creates it before the node starts, and keeps that instance. */

@@ -65,6 +65,12 @@ public record PropertyDeclaration(String name, ValueType type, boolean optional,
                 required, more, assignedTo);
     }
 
+    /** @param match a name that this one stands for with its wildcards */
+    public PropertyDeclaration named(String match) {
+        return new PropertyDeclaration(match, type, optional, live, declaredIn, member, mapped, converter, constraints,
+                defaultValue, required, traits, assignedTo);
+    }
+
     public PropertyDeclaration assignedTo(String field) {
         return new PropertyDeclaration(name, type, optional, live, declaredIn, member, mapped, converter, constraints,
                 defaultValue, required, traits, field);

@@ -38,6 +38,7 @@ public final class Schema {
     private final List<PropertyDeclaration> all;
     private final List<PropertyDeclaration> declarations;
     private final Map<String, List<PropertyDeclaration>> byName = new HashMap<>();
+    private final Map<String, List<PropertyDeclaration>> readByName;
     private final List<Wild> wild = new ArrayList<>();
     /** Whether one of {@link #wild} can match a name outside of {@code quarkus}. */
     private final boolean hasOwnWild;
@@ -59,8 +60,10 @@ public final class Schema {
         this.all = all;
         List<PropertyDeclaration> declarations = all.stream()
                 .filter(it -> !it.has(DeclarationTrait.LIBRARY) && !it.has(DeclarationTrait.FLAG_CHECK)
-                        && !it.has(DeclarationTrait.LISTING))
+                        && !it.has(DeclarationTrait.LISTING) && !it.has(DeclarationTrait.READ_BY_NAME))
                 .toList();
+        this.readByName = all.stream().filter(it -> it.has(DeclarationTrait.READ_BY_NAME))
+                .collect(Collectors.groupingBy(PropertyDeclaration::name));
         this.listsNames = all.stream().anyMatch(it -> it.has(DeclarationTrait.LISTING));
         this.flagCheck = all.stream().filter(it -> it.has(DeclarationTrait.FLAG_CHECK)).findFirst().orElse(null);
         this.libraries = all.stream().filter(it -> it.has(DeclarationTrait.LIBRARY)).map(PropertyDeclaration::name).toList();
@@ -114,6 +117,16 @@ public final class Schema {
     /** Sorted by name. */
     public List<PropertyDeclaration> declarations() {
         return declarations;
+    }
+
+    /** The places that pass a constant name to {@code Config}, in any order. They are not among the {@link #declarations}. */
+    public Stream<PropertyDeclaration> readsByName() {
+        return readByName.values().stream().flatMap(List::stream);
+    }
+
+    /** Whether one of {@link #readsByName} has {@code name}, which has no profile. */
+    public boolean isReadByName(String name) {
+        return readByName.containsKey(name);
     }
 
     /** Empty without the extension for OpenFeature. */

@@ -27,6 +27,9 @@ import io.quarkus.arc.impl.ParameterizedTypeImpl;
  * @param raw a primitive, or the binary name of a class, with {@code []} for each dimension of an array
  */
 public record ValueType(String raw, List<ValueType> arguments) {
+    /** Of a value that code reads with {@code Config}, if the build has not seen its class. */
+    public static final ValueType UNKNOWN = new ValueType(Object.class.getName(), List.of());
+
     private static final Set<String> COLLECTIONS = Set.of("java.util.List", "java.util.Set", "java.util.Map");
     private static final Set<String> NUMBERS = Stream.concat(
             Stream.of("byte", "short", "int", "long", "float", "double", "io.quarkus.runtime.configuration.MemorySize"),

@@ -268,6 +268,11 @@ public final class OverrideResolver {
         return source.without(() -> value(plainName));
     }
 
+    /** As {@link #deployedValue}, with the names and forms of {@link #valueInAnyForm}. */
+    public @Nullable Value deployedValueInAnyForm(String plainName) {
+        return source.without(() -> value(nameInUse(plainName)));
+    }
+
     /**
      * A replicated property that another source of the same ordinal also has, so that the order of loading decides which one
      * wins. Null if there is none.

@@ -17,7 +17,10 @@ import io.quarkiverse.raftconfig.properties.name.SourceNames;
 import io.quarkiverse.raftconfig.runtime.schema.PropertyDeclaration;
 import io.quarkiverse.raftconfig.runtime.source.OverrideResolver;
 
-/** What the application on this node gets from other config sources, for properties that it declares and for log levels. */
+/**
+ * What the application on this node gets from other config sources, for the properties that it declares or reads, and for log
+ * levels.
+ */
 public record DeployedValues(UsageReporter usageReporter) {
 
     private static final String LOG_LEVEL = "quarkus.log.level";
@@ -35,13 +38,15 @@ public record DeployedValues(UsageReporter usageReporter) {
     }
 
     private Stream<String> declared() {
-        return Stream.concat(Stream.of(LOG_LEVEL),
-                usageReporter.schema().declarations().stream().map(PropertyDeclaration::name).filter(it -> !it.contains("*")));
+        Stream<PropertyDeclaration> places = Stream.of(usageReporter.schema().declarations().stream(),
+                usageReporter.schema().readsByName(), new NamedSettings(usageReporter).all()).flatMap(it -> it);
+        return Stream.concat(Stream.of(LOG_LEVEL), places.map(PropertyDeclaration::name).filter(it -> !it.contains("*")));
     }
 
     /** Log levels can be changed, though the schema does not have them. */
     public boolean isKnown(String name) {
-        return !usageReporter.schema().declarationsOf(name).isEmpty() || LogLevelNames.isSetBy(name);
+        return !usageReporter.schema().declarationsOf(name).isEmpty() || LogLevelNames.isSetBy(name)
+                || new UndeclaredReads(usageReporter).include(name);
     }
 
     /** {@code found}, or else the default in the code; null if there is none. */
@@ -79,7 +84,8 @@ public record DeployedValues(UsageReporter usageReporter) {
         Set<String> declared = declared().collect(Collectors.toSet());
         List<SchemaDescription.Deployed> all = new ArrayList<>();
         names("").distinct().sorted().forEach(name -> {
-            OverrideResolver.Value value = orDefault(name, usageReporter.overrideResolver().deployedValue(name));
+            OverrideResolver.Value value = orDefault(name,
+                    declared.contains(name) ? inAnyForm(name) : usageReporter.overrideResolver().deployedValue(name));
             if (value != null && (declared.contains(name) || isPackaged(value))) {
                 boolean isHidden = isHidden(name, value, false) || wasSecret.test(name);
                 all.add(new SchemaDescription.Deployed(name, isHidden ? null : value.text(),
@@ -87,6 +93,16 @@ public record DeployedValues(UsageReporter usageReporter) {
             }
         });
         return all;
+    }
+
+    /**
+     * Other nodes don't get the elements of a list from the environment, nor the other names of a setting. So these count for
+     * {@code name}, which would otherwise seem to have no value, or a weaker one.
+     */
+    private OverrideResolver.@Nullable Value inAnyForm(String name) {
+        OverrideResolver.Value used = usageReporter.overrideResolver().deployedValueInAnyForm(name);
+        boolean isSentItself = used != null && isPackaged(used) && ParsedName.of(used.winner().name()).list() != null;
+        return isSentItself ? usageReporter.overrideResolver().deployedValue(name) : used;
     }
 
     /** The name of a source has the URL of its file. */

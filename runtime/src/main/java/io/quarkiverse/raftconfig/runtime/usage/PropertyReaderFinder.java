@@ -146,7 +146,9 @@ public final class PropertyReaderFinder {
             List<PropertyDeclaration> inCode) {
         boolean isOfQuarkus = schema.isOfPlatform(name);
         if (!isOfQuarkus && !tracker.names().contains(name)) {
-            return List.of();
+            // The code has not run yet, unless it has run before the node started.
+            boolean willBeRead = schema.isReadByName(name) && earlyCalls.stream().noneMatch(it -> it.getValue().test(name));
+            return willBeRead ? List.of(UNCERTAIN) : List.of();
         } else if (schema.effect(name) != ChangeEffect.LIVE && !components.rereads(name)) {
             return keepingReadersOf(name, inCode);
         }

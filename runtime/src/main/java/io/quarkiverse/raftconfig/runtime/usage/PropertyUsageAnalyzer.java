@@ -116,7 +116,12 @@ public final class PropertyUsageAnalyzer {
     }
 
     private Stream<String> declaredNames() {
-        return schema.declarations().stream().map(PropertyDeclaration::name).distinct();
+        return Stream.concat(schema.declarations().stream(), schema.readsByName()).map(PropertyDeclaration::name).distinct();
+    }
+
+    /** The names that the application has read so far. They may contain data of its users. */
+    Set<String> namesRead() {
+        return tracker.names();
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.quarkiverse.raftconfig.runtime.usage;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -15,6 +16,7 @@ import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.state.HypotheticalState;
 import io.quarkiverse.raftconfig.runtime.schema.DeclarationTrait;
 import io.quarkiverse.raftconfig.runtime.schema.DeclaredValueValidator;
+import io.quarkiverse.raftconfig.runtime.schema.PropertyDeclaration;
 import io.quarkiverse.raftconfig.runtime.schema.Schema;
 import io.quarkiverse.raftconfig.runtime.source.OverrideResolver;
 
@@ -75,15 +77,31 @@ public record UsageReporter(Schema schema, PropertyUsageAnalyzer usageAnalyzer, 
     }
 
     public SchemaDescription describe(DeclaredValueValidator values) {
-        // Nobody can write a protected name, so its value comes from elsewhere.
+        Stream<SchemaDescription.Declared> declared = Stream
+                .concat(schema.declarations().stream().filter(this::canBeChanged), new NamedSettings(this).all())
+                .map(it -> describe(it, usageAnalyzer.effect(it), values));
+        Stream<SchemaDescription.Declared> read = new UndeclaredReads(this).all()
+                .map(it -> describe(it, effectOfRead(it.name()), values));
         return new SchemaDescription(
-                schema.declarations().stream().filter(it -> names.canBeStored(it.name()) && !it.has(DeclarationTrait.FIXED))
-                        .map(it -> new SchemaDescription.Declared(it.name(), it.type().toString(), values.allowed(it),
-                                it.optional(),
-                                usageAnalyzer.effect(it), it.declaredBy(), names.isSecret(it.name()),
-                                it.has(DeclarationTrait.OTHER_NAME),
-                                it.constraints(), values.values(it), values.valueType(it)))
-                        .toList(),
+                Stream.concat(declared, read).sorted(Comparator.comparing(SchemaDescription.Declared::name)).toList(),
                 schema.mappings().stream().map(it -> new SchemaDescription.Mapping(it.prefix(), it.declaredIn())).toList());
+    }
+
+    /** Nobody can write a protected name. A live setting may also be below an opened prefix, which then does not count. */
+    private boolean canBeChanged(PropertyDeclaration place) {
+        return names.canBeStored(place.name()) && !place.has(DeclarationTrait.FIXED)
+                && schema.declarationsOf(place.name()).contains(place);
+    }
+
+    /** Code that lists names makes no difference to one whose readers are known. */
+    private ChangeEffect effectOfRead(String name) {
+        ChangeEffect effect = usageAnalyzer.effect(name);
+        return effect == ChangeEffect.UNKNOWN ? ChangeEffect.UNUSED : effect;
+    }
+
+    private SchemaDescription.Declared describe(PropertyDeclaration place, ChangeEffect effect, DeclaredValueValidator values) {
+        return new SchemaDescription.Declared(place.name(), place.type().toString(), values.allowed(place), place.optional(),
+                effect, place.declaredBy(), names.isSecret(place.name()), place.has(DeclarationTrait.OTHER_NAME),
+                place.constraints(), values.values(place), values.valueType(place));
     }
 }

@@ -1466,7 +1466,7 @@ paths:
       summary: Show what the application declares
       description: >-
         Lists the injection points and mappings of this build, with types and constraints. Values are checked against them before they
-        are written. Builds with the same declarations have the same fingerprint, which `GET /status` shows too.
+        are written. It also lists the names that code reads with `Config`, whose values are not checked. Builds with the same declarations have the same fingerprint, which `GET /status` shows too.
       responses:
         '200':
           description: The schema.
@@ -3897,7 +3897,7 @@ components:
       required: [name, type, allowed, optional, effect, declaredBy, secret, constraints]
       properties:
         name: {type: string, description: 'The property name. `*` stands for one segment, `[*]` for any index.'}
-        type: {type: string, description: The Java type.}
+        type: {type: string, description: 'The Java type; `java.lang.Object` if code reads the name with `Config`, and its type is not known.'}
         allowed: {type: string, description: 'Which values are allowed, in English. `valueType` says the same as data.'}
         valueType: {$ref: '#/components/schemas/RaftConfigValueType'}
         optional: {type: boolean, description: Whether an empty value is allowed.}

@@ -1,5 +1,5 @@
-/** The settings of Quarkus that can be changed here. The schema has only what the application itself declares. */
-const NAME = /^quarkus\.log\.(category\.("[^"]+"|[^".]+)\.)?level$/;
+/** The levels of categories and handlers. They can always be changed, though the schema does not have them. */
+const NAME = /^quarkus\.log\.(category\.("[^"]+"|[^".]+)\.|(console|file|syslog|socket)\.)?level$/;
 export const ROOT_LEVEL = 'quarkus.log.level';
 const LEVELS = ['OFF', 'FATAL', 'ERROR', 'WARN', 'INFO', 'DEBUG', 'TRACE', 'ALL'];
 const TYPE = {
@@ -25,6 +25,7 @@ export function declaredLevel(name) {
  */
 export function levelNames(declarations) {
     const packages = declarations
+        .filter(({ name }) => !name.startsWith('quarkus.'))
         .map(({ declaredBy }) => declaredBy.replace(/#.*/, '').replace(/\.?[^.]*$/, ''))
         .filter(Boolean);
     return [ROOT_LEVEL, ...[...new Set(packages)].sort().map((it) => `quarkus.log.category."${it}".level`)];

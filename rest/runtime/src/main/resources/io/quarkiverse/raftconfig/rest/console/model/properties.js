@@ -353,7 +353,7 @@ export class Properties {
      * @returns {Other | undefined}
      */
     #inherited(name) {
-        if (name === ROOT_LEVEL || declaredLevel(name).length === 0) {
+        if (!name.startsWith('quarkus.log.category.') || declaredLevel(name).length === 0) {
             return undefined;
         }
         const { stored, other } = this.#shown(ROOT_LEVEL, []);

@@ -74,7 +74,8 @@ export class BuildChoice extends Part {
 
     /** Whether this node only stores values for others, as the ready-made store does. */
     get isOnlyStore() {
-        return this.#declaredHere?.length === 0 && this.#profilesHere.includes(this.here);
+        const declaresNothing = this.#declaredHere?.every(({ name }) => name.startsWith('quarkus.')) === true;
+        return declaresNothing && this.#profilesHere.includes(this.here);
     }
 
     /** Whether the page shows what is stored, and not what one application reads. */

@@ -13,7 +13,7 @@ import { sourceName } from './member-uses.js';
 import { PropertyView } from './property-view.js';
 import { hasSettings, rows } from './tree.js';
 
-/** Up to so many properties are shown with all groups open. */
+/** Up to so many properties are shown with all groups open. The settings of Quarkus do not count. */
 const OPEN_MAX = 200;
 /** On a phone, a value is below its name. */
 const PHONE = matchMedia('(max-width: 34rem)');
@@ -71,7 +71,7 @@ export class PropertiesPage extends Part {
             const some = words.length || filter;
             const known = this.#withNew(all, words.length > 0);
             const found = some ? known.filter((it) => has(it, words) && this.#passes(it, filter)) : known;
-            const open = found.length <= OPEN_MAX || words.length > 0;
+            const open = found.filter(({ name }) => !hasSettings(name)).length <= OPEN_MAX || words.length > 0;
             const [, selected] = profiled(this.#selected.name ?? '');
             // An application has dozens of settings that nobody has touched.
             const isTouched = (/** @type {import('../model/properties.js').Shown} */ shown) =>

@@ -111,7 +111,7 @@ class CommandLineIT {
         assertThat(printed.get(4)).startsWith("Dry run: - shop.banner: \"Sale\"");
         assertThat(printed.get(5)).containsPattern("\nbank.key +\\(secret\\) +\\d+ +ann").contains("ends at 20");
         assertThat(printed.get(6)).containsPattern("ann +. shop.banner: (.* -> )?Sale +Winter sale");
-        assertThat(printed.get(7)).containsPattern("\nshop.banner +Sale +its own stored value");
+        assertThat(printed.get(7)).containsPattern("\nshop.banner +Sale +text +(partly )?live +its own stored value");
         assertThat(printed).noneMatch(it -> it.contains("canary"));
         soon().until(() -> Requests.injectedBanner(ORDERS), "Sale"::equals);
 

@@ -216,10 +216,10 @@ class CommandSafetyIT {
                 "OrdersResource", "It was built without quarkus.raft-config.live");
 
         soon().untilAsserted(() -> assertThat(shell.run("raft-config list --app orders --effective").output())
-                .containsPattern("shop.discount-percent +77 +a shared value\n")
-                .containsPattern("shop.banner +Welcome +a default\n")
-                .containsPattern("orders.title +New +its own stored value \\(an instance keeps an older value")
-                .containsPattern("bank.timeout +\\(hidden\\) +(a system property|an environment variable)"));
+                .containsPattern("shop.discount-percent +77 +integer +\\w+ +a shared value\n")
+                .containsPattern("shop.banner +Welcome +text +\\w+ +a default\n")
+                .containsPattern("orders.title +New +text +restart +its own stored value \\(an instance keeps an older value")
+                .containsPattern("bank.timeout +\\(hidden\\) +duration +\\w+ +(a system property|an environment variable)"));
         assertThat(shell.run("raft-config get shop.discount-percent --app orders --effective 2> /dev/null").success())
                 .isEqualTo("77\n");
         shell.runChecked("raft-config unset shop.discount-percent").success();

@@ -84,6 +84,9 @@ class ConnectionsPageIT {
                 POOLS.forEach(pool -> assertThat(instance.get(pool).body()).isEqualTo("orders_a"));
             }
             unprepared.stop();
+            soon().untilAsserted(() -> assertThat(shell.run("raft-config list --app orders --effective").output())
+                    .containsPattern("db.password +\\(not set\\) +text +live\n")
+                    .containsPattern("db.user +\\(not set\\) +text +live\n").doesNotContain(CANARY));
 
             rejectsWhatWouldBreakTheLogin();
             try (Requests requests = new Requests(prepared, database)) {

@@ -79,7 +79,7 @@ class EmbeddedIT {
         assertThat(run("set shop.discount-percent 120", 1)).contains("100");
 
         assertThat(run("get shop.discount-percent --effective")).endsWith("\n20\n");
-        assertThat(run("list --effective")).containsPattern("shop.discount-percent +20 ").doesNotContain("quarkus.");
+        assertThat(run("list --effective")).containsPattern("shop.discount-percent +20 +integer +live ");
         assertThat(run("history shop.discount-percent")).contains("admin");
         assertThat(run("unset shop.discount-percent")).contains("- shop.discount-percent: \"20\" (live");
         assertThat(run("rollback " + revision + " --yes")).contains("\"20\" (live");
