@@ -76,7 +76,8 @@ public record DeployedValues(UsageReporter usageReporter) {
     }
 
     /**
-     * The values as if nothing were stored. Of a value that was not packaged, it shows only that a declared name has one.
+     * The values as if nothing were stored. Of a value that was not packaged, it shows only that a declared name or a log
+     * level has one.
      *
      * @param wasSecret true for further names whose values are hidden
      */
@@ -86,7 +87,7 @@ public record DeployedValues(UsageReporter usageReporter) {
         names("").distinct().sorted().forEach(name -> {
             OverrideResolver.Value value = orDefault(name,
                     declared.contains(name) ? inAnyForm(name) : usageReporter.overrideResolver().deployedValue(name));
-            if (value != null && (declared.contains(name) || isPackaged(value))) {
+            if (value != null && (declared.contains(name) || LogLevelNames.isSetBy(name) || isPackaged(value))) {
                 boolean isHidden = isHidden(name, value, false) || wasSecret.test(name);
                 all.add(new SchemaDescription.Deployed(name, isHidden ? null : value.text(),
                         withoutDirectory(String.valueOf(value.winner().source())), value.winner().ordinal()));

@@ -50,6 +50,7 @@ class ChangeableIT {
         ORDERS.useApp(Path.of(ThreeReplicas.required("cluster.live")));
         ORDERS.set("quarkus.raft-config.application", "orders");
         List.of(MEMBER, ORDERS).forEach(it -> it.set("quarkus.config.locations", mounted.toUri().toString()));
+        MEMBER.set("quarkus.raft-config.followers.settings", "true");
         CLUSTER.start();
         ORDERS.start();
         ORDERS.awaitReady(Cluster.START_TIMEOUT);
