@@ -43,3 +43,9 @@ test('a new element of a list comes after the last one', () => {
     assert.equal(newElement(mirrors, '', []), 'mirrors[0]');
     assert.equal(newElement(mirrors, '', ['mirrors[10].host', 'mirrors[2].host', 'other[40]']), 'mirrors[11]');
 });
+
+test('the settings of Quarkus are changed one by one, also if they have a key', () => {
+    const settings = [{ name: 'quarkus.rest-client.*.connection-ttl' }, { name: 'quarkus.rest-client.*.max-chunk-size' }];
+    assert.deepEqual(elementsAround(settings, 'quarkus.rest-client.connection-ttl'), []);
+    assert.deepEqual(collectionsOf(settings), []);
+});

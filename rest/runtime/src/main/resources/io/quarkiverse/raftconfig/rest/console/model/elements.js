@@ -57,7 +57,8 @@ export function isPartOf(name, whole) {
  * @param {string} pattern
  */
 function splits(pattern) {
-    return segments(pattern)
+    // Each setting of Quarkus stands alone.
+    return (pattern.startsWith('quarkus.') ? [] : segments(pattern))
         .filter((it) => isStar(it) && pattern[it.end] === '.')
         .map(({ end }) => ({ element: pattern.slice(0, end), rest: pattern.slice(end + 1) }));
 }
