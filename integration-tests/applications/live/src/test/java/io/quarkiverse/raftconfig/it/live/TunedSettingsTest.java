@@ -4,8 +4,6 @@ import static io.quarkiverse.raftconfig.it.live.LiveApplication.API;
 import static io.quarkiverse.raftconfig.it.live.LiveApplication.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.Map;
-
 import jakarta.inject.Inject;
 
 import org.eclipse.microprofile.config.Config;
@@ -19,24 +17,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 
 import io.quarkiverse.raftconfig.it.http.Api;
 import io.quarkus.test.junit.QuarkusTest;
-import io.quarkus.test.junit.QuarkusTestProfile;
-import io.quarkus.test.junit.TestProfile;
 
-/** The settings of Quarkus that a member takes from its store, although it has opened nothing. */
+/** The settings of Quarkus that a member takes from its store, although it has no name and has opened nothing. */
 @QuarkusTest
-@TestProfile(TunedSettingsTest.Named.class)
 class TunedSettingsTest {
-    private static final String OWN = "%shop.";
 
     @Inject
     Config config;
-
-    public static class Named implements QuarkusTestProfile {
-        @Override
-        public Map<String, String> getConfigOverrides() {
-            return Map.of("quarkus.raft-config.application", "shop");
-        }
-    }
 
     @AfterEach
     void removeValues() {
@@ -48,7 +35,7 @@ class TunedSettingsTest {
             "quarkus.transaction-manager.default-transaction-timeout, 20s", "quarkus.rest-client.max-chunk-size, 16K",
             "quarkus.rest-client.stock.connection-pool-size, 7", "quarkus.http.access-log.enabled, true" })
     void aSettingThatTunesIsStoredForTheNextStart(String name, String value) {
-        assertThat(API.put(OWN + name, value).expect(201).json().path("effect").asText()).isEqualTo("restart");
+        assertThat(API.put(name, value).expect(201).json().path("effect").asText()).isEqualTo("restart");
 
         assertThat(config.getValue(name, String.class)).isEqualTo(value);
         assertThat(API.restartPending()).contains(name);
@@ -58,18 +45,18 @@ class TunedSettingsTest {
     @CsvSource(delimiter = '|', value = { "quarkus.datasource.jdbc.max-lifetime | soon | must be",
             "quarkus.rest-client.max-chunk-size | large | must be", "quarkus.http.access-log.enabled | ture | true or false",
             "quarkus.datasource.archive.jdbc.max-lifetime | 5M | with quotes",
-            "quarkus.datasource.jdbc.max-liftime | 5M | Did you mean %shop.quarkus.datasource.jdbc.max-lifetime?" })
+            "quarkus.datasource.jdbc.max-liftime | 5M | Did you mean quarkus.datasource.jdbc.max-lifetime?" })
     void itIsCheckedFirst(String name, String value, String reason) {
-        assertThat(API.put(OWN + name, value).expect(422).body()).contains(reason);
+        assertThat(API.put(name, value).expect(422).body()).contains(reason);
     }
 
     @Test
     void itCanBeTemporary() {
         String name = "quarkus.http.access-log.enabled";
 
-        API.put(OWN + name, "?until=2s", "true").expect(201);
+        API.put(name, "?until=2s", "true").expect(201);
 
-        soon().until(() -> API.get(Api.pathOf(OWN + name)).status() == 404);
+        soon().until(() -> API.get(Api.pathOf(name)).status() == 404);
         soon().untilAsserted(() -> assertThat(API.restartPending()).doesNotContain(name));
     }
 
@@ -103,7 +90,7 @@ class TunedSettingsTest {
     }
 
     private static void assertRejected(String name, String code, String way) {
-        JsonNode violation = API.put(OWN + name, "1").expect(422).json().at("/violations/0");
+        JsonNode violation = API.put(name, "1").expect(422).json().at("/violations/0");
 
         assertThat(violation.path("code").asText()).isEqualTo(code);
         assertThat(violation.path("message").asText()).contains(way);
