@@ -50,6 +50,13 @@ final class ArcBeans {
         return Stream.concat(classes, members).collect(Collectors.toSet());
     }
 
+    /** Without the classes that only have producers, or that extensions have described by code. */
+    static Set<Class<?>> beanClasses() {
+        return Arc.container().beanManager().getBeans(Object.class, Any.Literal.INSTANCE).stream()
+                .filter(it -> it instanceof InjectableBean<?> bean && bean.getKind() == InjectableBean.Kind.CLASS)
+                .map(Bean::getBeanClass).collect(Collectors.toSet());
+    }
+
     /** The validators of other extensions; empty if the application has stopped. */
     static List<ExtensionConfigValidator> extensionValidators() {
         ArcContainer beans = Arc.container();

@@ -29,6 +29,8 @@ import io.quarkiverse.raftconfig.properties.state.HypotheticalState;
 import io.quarkiverse.raftconfig.properties.state.RecordKind;
 import io.quarkiverse.raftconfig.runtime.schema.ConstraintsWithoutBeans;
 import io.quarkiverse.raftconfig.runtime.schema.ExtensionConfigValidator;
+import io.quarkiverse.raftconfig.runtime.schema.ExtensionConfigValidator.OfMethods;
+import io.quarkiverse.raftconfig.runtime.schema.ExtensionConfigValidator.Step;
 import io.quarkiverse.raftconfig.runtime.schema.HypotheticalConfig;
 import io.quarkiverse.raftconfig.runtime.schema.PropertyDependents;
 import io.quarkiverse.raftconfig.runtime.schema.ReleaseChecker;
@@ -44,7 +46,7 @@ import io.quarkiverse.raftconfig.runtime.source.RaftConfigSource;
 import io.quarkiverse.raftconfig.tool.ExportFile;
 import io.quarkiverse.raftconfig.tool.ReleaseReport;
 import io.quarkus.arc.Arc;
-import io.quarkus.arc.InstanceHandle;
+import io.quarkus.runtime.ImageMode;
 import io.quarkus.runtime.configuration.ConfigurationException;
 import io.smallrye.config.ConfigSourceContext;
 import io.smallrye.config.ConfigSourceFactory;
@@ -56,7 +58,6 @@ import io.smallrye.config.SmallRyeConfig;
  */
 public final class ReleaseCheck {
     private final ClassLoader classes = Thread.currentThread().getContextClassLoader();
-    private final Schema schema = Schema.of(classes);
     private final RunTimeConfigBuilder builder = new RunTimeConfigBuilder();
     private final SecuritySettingsInterceptor security = new SecuritySettingsInterceptor();
     private final ConfigReadTracker reads = new ConfigReadTracker();
@@ -65,6 +66,9 @@ public final class ReleaseCheck {
     private @Nullable Source created;
 
     private record Source(SourceSetup setup, NameRules names, ConfigBuilderSettings builderSettings, RaftConfigSource source) {
+    }
+
+    private record FoundSteps(List<Step> steps) implements ExtensionConfigValidator {
     }
 
     private ReleaseCheck() {
@@ -80,6 +84,7 @@ public final class ReleaseCheck {
         SmallRyeConfig config = builder.install();
         Source parts = Objects.requireNonNull(created);
         RaftConfigSource source = parts.source;
+        Schema schema = parts.setup.schema();
         SecuritySettingsInterceptor.readAll(config.getLatestPropertyNames().iterator(), config::getConfigValue);
         source.protectedNamesChanged();
 
@@ -115,6 +120,7 @@ public final class ReleaseCheck {
 
     private List<ConfigSource> createSource(ConfigSourceContext context) {
         ValidatedSettings settings = SettingsReader.readWithoutNode(context);
+        Schema schema = isFollower(settings) ? Schema.of(classes) : Schema.of(classes).ofMember();
         NameRules names = settings.nameRules(schema.declaredNames(RecordKind::propertyOf, settings.application().orElse(null)));
         security.reportsTo(names);
         ConfigBuilderSettings builderSettings = ConfigBuilderSettings.of(builder);
@@ -158,8 +164,7 @@ public final class ReleaseCheck {
 
     /** A follower usually has its name from its token. Without it, the check would miss all its own properties. */
     private static void requireName(ValidatedSettings settings, Set<String> otherProfiles) {
-        boolean isFollower = settings.isFollower() || MapDbAvailability.IS_MISSING;
-        if (isFollower && settings.application().isEmpty()
+        if (isFollower(settings) && settings.application().isEmpty()
                 && otherProfiles.stream().anyMatch(PropertyName::canNameApplication)) {
             throw new ConfigurationException("The export has the properties of applications, but the name of this one is not "
                     + "known. Set it in the environment variable QUARKUS_RAFT_CONFIG_APPLICATION. If it has none, set any name "
@@ -167,17 +172,23 @@ public final class ReleaseCheck {
         }
     }
 
+    /** A build with only the client can't be a member, even if the check is not told what it follows. */
+    private static boolean isFollower(ValidatedSettings settings) {
+        return settings.isFollower() || MapDbAvailability.IS_MISSING;
+    }
+
     private List<ExtensionConfigValidator> extensionValidators() {
-        List<ExtensionConfigValidator> validators = new ArrayList<>();
-        for (InstanceHandle<ExtensionConfigValidator> handle : Arc.container().listAll(ExtensionConfigValidator.class)) {
-            Class<?> type = handle.getBean().getBeanClass();
-            if (ExtensionConfigValidator.NeedsStart.class.isAssignableFrom(type)) {
-                addSkipped(type.getName());
-            } else {
-                validators.add(handle.get());
-            }
+        return ArcBeans.extensionValidators().stream()
+                .map(it -> it instanceof OfMethods ofMethods ? new FoundSteps(stepsOf(ofMethods)) : it).toList();
+    }
+
+    private List<Step> stepsOf(OfMethods validator) {
+        // In a native executable, reflection finds only some methods.
+        if (ImageMode.current() == ImageMode.JVM) {
+            return validator.stepsBeforeStart(ArcBeans.beanClasses());
         }
-        return validators;
+        addSkipped(validator.getClass().getName());
+        return List.of();
     }
 
     private void addSkipped(String validator) {

@@ -1,11 +1,14 @@
 package io.quarkiverse.raftconfig.runtime.extensions;
 
 import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
-import io.quarkiverse.raftconfig.fleet.followers.FeedFrame.Step;
 import io.quarkiverse.raftconfig.runtime.schema.ExtensionConfigValidator;
 import io.quarkus.smallrye.faulttolerance.runtime.QuarkusFaultToleranceOperationProvider;
 import io.smallrye.faulttolerance.config.FaultToleranceMethods;
@@ -13,7 +16,7 @@ import io.smallrye.faulttolerance.config.FaultToleranceOperation;
 import io.smallrye.faulttolerance.core.util.Durations;
 
 /** Validates the settings of each guarded method before a write, by letting SmallRye Fault Tolerance read them again. */
-public class FaultToleranceConfigValidator implements ExtensionConfigValidator.NeedsStart {
+public class FaultToleranceConfigValidator implements ExtensionConfigValidator.OfMethods {
 
     /** The attributes whose values are classes, by the names of MicroProfile, of SmallRye and of Quarkus. */
     private static final Predicate<String> CLASSES = Pattern.compile("(?i).*\\b((retry|abort|fail|skip|apply)-?on"
@@ -27,22 +30,35 @@ public class FaultToleranceConfigValidator implements ExtensionConfigValidator.N
 
     @Override
     public List<Step> steps() {
-        return operations.getOperationCache().values().stream().map(FaultToleranceConfigValidator::step).toList();
+        return operations.getOperationCache().values().stream()
+                .map(it -> step(it.getBeanClass(), method(it), FaultToleranceConfigValidator::checkForFirstCall)).toList();
     }
 
-    private static Step step(FaultToleranceOperation started) {
-        Class<?> bean = started.getBeanClass();
-        Method method = method(started);
+    @Override
+    public List<Step> stepsBeforeStart(Set<Class<?>> beanClasses) {
+        return beanClasses.stream()
+                .flatMap(bean -> OfMethods.methodsOf(bean).filter(it -> isGuarded(bean, it)).flatMap(it -> Stream.of(
+                        step(bean, it, FaultToleranceOperation::validate),
+                        step(bean, it, FaultToleranceConfigValidator::checkForFirstCall).failingAfterStart())))
+                .toList();
+    }
+
+    private static boolean isGuarded(Class<?> bean, Method method) {
+        return !Modifier.isPrivate(method.getModifiers()) && FaultToleranceMethods.create(bean, method).isLegitimate();
+    }
+
+    private static Step step(Class<?> bean, Method method, Consumer<FaultToleranceOperation> check) {
         return new Step("Fault Tolerance for " + bean.getName() + "#" + method.getName(),
                 "a value that the attribute of the annotation allows, also together with the others. A time is a whole number, "
                         + "and has its unit in another attribute",
-                () -> {
-                    FaultToleranceOperation operation = new FaultToleranceOperation(FaultToleranceMethods.create(bean, method));
-                    // It reads some attributes only at the first call.
-                    operation.materialize();
-                    operation.validate();
-                    convertTimes(operation);
-                }, CLASSES);
+                () -> check.accept(new FaultToleranceOperation(FaultToleranceMethods.create(bean, method))), CLASSES);
+    }
+
+    /** The start only validates an operation. Some attributes are first read by a call. */
+    private static void checkForFirstCall(FaultToleranceOperation operation) {
+        operation.materialize();
+        operation.validate();
+        convertTimes(operation);
     }
 
     /** It does that at the first call, and does not support every unit. */

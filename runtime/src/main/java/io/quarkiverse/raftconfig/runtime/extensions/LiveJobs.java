@@ -124,7 +124,7 @@ public class LiveJobs implements LiveExtension {
     /** @param first the expression of the start, which Quarkus has accepted */
     private String checkedCron(Scheduled schedule, String first) {
         String cron = SchedulerUtils.lookUpPropertyValue(schedule.cron());
-        ExecutionTime times = SchedulerConfigValidator.parseCron(cron, declared);
+        ExecutionTime times = SchedulerConfigValidator.parseCron(cron, declared.getCronType());
         if (times != null && !cron.equals(first)) {
             SchedulerConfigValidator.evaluateUnlessDeployed(schedule, cron, times);
         }

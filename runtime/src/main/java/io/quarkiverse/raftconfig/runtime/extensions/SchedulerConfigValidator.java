@@ -6,10 +6,16 @@ import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
+import jakarta.enterprise.inject.Instance;
+
+import org.eclipse.microprofile.config.Config;
+import org.eclipse.microprofile.config.ConfigProvider;
 import org.jspecify.annotations.Nullable;
 
+import com.cronutils.model.CronType;
 import com.cronutils.model.time.ExecutionTime;
 
 import io.quarkiverse.raftconfig.runtime.schema.ExtensionConfigValidator;
@@ -19,41 +25,60 @@ import io.quarkus.scheduler.common.runtime.SchedulerContext;
 import io.quarkus.scheduler.common.runtime.util.SchedulerUtils;
 
 /** Validates the attributes of each {@code @Scheduled} before a write, with the parsers of the scheduler. */
-public class SchedulerConfigValidator implements ExtensionConfigValidator.NeedsStart {
+public class SchedulerConfigValidator implements ExtensionConfigValidator.OfMethods {
 
     static final String IN_EVERY_MONTH = "that the scheduler can evaluate in every month";
     static final String DURATION = "a duration such as 10s, 5m or PT1H";
     static final String ZONE = "a time zone such as Europe/Vienna";
     private static final int MONTHS_OF_LEAP_CYCLE = 48;
 
-    private final SchedulerContext context;
+    private final Instance<SchedulerContext> started;
 
-    SchedulerConfigValidator(SchedulerContext context) {
-        this.context = context;
+    SchedulerConfigValidator(Instance<SchedulerContext> started) {
+        this.started = started;
     }
 
     @Override
     public List<Step> steps() {
-        return context.getScheduledMethods().stream().flatMap(method -> method.getSchedules().stream()
-                .flatMap(it -> steps(method.getMethodDescription(), it))).toList();
+        SchedulerContext context = started.get();
+        return context.getScheduledMethods().stream()
+                .flatMap(method -> method.getSchedules().stream().flatMap(it -> steps(method.getMethodDescription(), it,
+                        context.getCronType(), context.matchesImplementation(it, Scheduled.SIMPLE))))
+                .toList();
+    }
+
+    @Override
+    public List<Step> stepsBeforeStart(Set<Class<?>> beanClasses) {
+        Config config = ConfigProvider.getConfig();
+        if (!config.getValue("quarkus.scheduler.enabled", boolean.class)) {
+            return List.of();
+        }
+        CronType syntax = config.getValue("quarkus.scheduler.cron-type", CronType.class);
+        boolean hasQuartz = beanClasses.stream().anyMatch(it -> it.getName().startsWith("io.quarkus.quartz."));
+        return beanClasses.stream().flatMap(OfMethods::methodsOf).distinct()
+                .flatMap(method -> Stream.of(method.getAnnotationsByType(Scheduled.class))
+                        .flatMap(it -> steps(method.getDeclaringClass().getName() + "#" + method.getName(), it, syntax,
+                                !hasQuartz || it.executeWith().equals(Scheduled.SIMPLE))))
+                .toList();
     }
 
     /** Quarkus ignores {@code every} beside {@code cron}, and {@code timeZone} without it. */
-    private Stream<Step> steps(String method, Scheduled schedule) {
+    private static Stream<Step> steps(String method, Scheduled schedule, CronType syntax, boolean isSimple) {
         boolean hasCron = !schedule.cron().isEmpty();
         return Stream.of(
-                step(method, "cron", schedule.cron(), "a cron expression in the syntax " + context.getCronType() + ", or off",
-                        () -> parseCron(SchedulerUtils.lookUpPropertyValue(schedule.cron()), context)),
-                step(method, "cron", schedule.cron(), "a cron expression " + IN_EVERY_MONTH, () -> evaluateCron(schedule)),
+                step(method, "cron", schedule.cron(), "a cron expression in the syntax " + syntax + ", or off",
+                        () -> parseCron(SchedulerUtils.lookUpPropertyValue(schedule.cron()), syntax)),
+                step(method, "cron", isSimple ? schedule.cron() : "", "a cron expression " + IN_EVERY_MONTH,
+                        () -> evaluateCron(schedule, syntax)).map(Step::failingAfterStart),
                 step(method, "every", hasCron ? "" : schedule.every(), DURATION + ", or off",
                         () -> SchedulerUtils.parseEveryAsMillis(schedule)),
                 step(method, "delayed", schedule.delayed(), DURATION, () -> SchedulerUtils.parseDelayedAsMillis(schedule)),
                 step(method, "timeZone", hasCron ? schedule.timeZone() : "", ZONE,
-                        unlessOff(schedule, () -> SchedulerUtils.parseCronTimeZone(schedule))),
+                        unlessOff(schedule, isSimple, () -> SchedulerUtils.parseCronTimeZone(schedule))),
                 step(method, "overdueGracePeriod", schedule.overdueGracePeriod(), DURATION,
-                        unlessOff(schedule, () -> SchedulerUtils.parseOverdueGracePeriod(schedule, Duration.ZERO))),
+                        unlessOff(schedule, isSimple, () -> SchedulerUtils.parseOverdueGracePeriod(schedule, Duration.ZERO))),
                 step(method, "executionMaxDelay", schedule.executionMaxDelay(), DURATION,
-                        unlessOff(schedule, () -> SchedulerUtils.parseExecutionMaxDelayAsMillis(schedule))),
+                        unlessOff(schedule, isSimple, () -> SchedulerUtils.parseExecutionMaxDelayAsMillis(schedule))),
                 step(method, "identity", schedule.identity(), "a value",
                         () -> SchedulerUtils.lookUpPropertyValue(schedule.identity())))
                 .flatMap(it -> it);
@@ -67,10 +92,10 @@ public class SchedulerConfigValidator implements ExtensionConfigValidator.NeedsS
     }
 
     /** For an attribute that the simple scheduler does not read while the job is off. */
-    private Runnable unlessOff(Scheduled schedule, Runnable parse) {
+    private static Runnable unlessOff(Scheduled schedule, boolean isSimple, Runnable parse) {
         return () -> {
             // Both are always read, so that their names are recorded.
-            boolean isNeeded = !isOff(schedule) || !context.matchesImplementation(schedule, Scheduled.SIMPLE);
+            boolean isNeeded = !isOff(schedule) || !isSimple;
             try {
                 parse.run();
             } catch (RuntimeException e) {
@@ -91,21 +116,21 @@ public class SchedulerConfigValidator implements ExtensionConfigValidator.NeedsS
     }
 
     /** Null if it is off. */
-    static @Nullable ExecutionTime parseCron(String cron, SchedulerContext context) {
-        return SchedulerUtils.isOff(cron) ? null : ExecutionTime.forCron(new CronParser(context.getCronType()).parse(cron));
+    static @Nullable ExecutionTime parseCron(String cron, CronType syntax) {
+        return SchedulerUtils.isOff(cron) ? null : ExecutionTime.forCron(new CronParser(syntax).parse(cron));
     }
 
     /** A step of its own: if a stored value fails it, new values are still parsed. Quartz has other triggers. */
-    private void evaluateCron(Scheduled schedule) {
+    private static void evaluateCron(Scheduled schedule, CronType syntax) {
         String cron;
         ExecutionTime times;
         try {
             cron = SchedulerUtils.lookUpPropertyValue(schedule.cron());
-            times = parseCron(cron, context);
+            times = parseCron(cron, syntax);
         } catch (RuntimeException e) {
             return; // The step that parses reports it.
         }
-        if (times != null && context.matchesImplementation(schedule, Scheduled.SIMPLE)) {
+        if (times != null) {
             evaluateUnlessDeployed(schedule, cron, times);
         }
     }

@@ -1,9 +1,12 @@
 package io.quarkiverse.raftconfig.runtime.schema;
 
+import java.lang.reflect.Method;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
@@ -14,8 +17,20 @@ import org.jspecify.annotations.Nullable;
  */
 public interface ExtensionConfigValidator {
 
-    /** One that only works after its extension has started. The check of a release leaves it out, and says so. */
-    interface NeedsStart extends ExtensionConfigValidator {
+    /** One that gets the annotated methods for its {@link #steps} from its extension, which must have started for that. */
+    interface OfMethods extends ExtensionConfigValidator {
+        /** For the check of a release, which starts no extension. Finds the methods by reflection. */
+        List<Step> stepsBeforeStart(Set<Class<?>> beanClasses);
+
+        /** Also the inherited ones. None if one has a type that the application lacks, as in some beans of extensions. */
+        static Stream<Method> methodsOf(Class<?> bean) {
+            try {
+                return Stream.<Class<?>> iterate(bean, it -> it != null && it != Object.class, Class::getSuperclass)
+                        .flatMap(it -> Stream.of(it.getDeclaredMethods())).filter(it -> !it.isSynthetic()).toList().stream();
+            } catch (NoClassDefFoundError e) {
+                return Stream.empty();
+            }
+        }
     }
 
     /** The parts of its start that read properties by name. */
@@ -74,6 +89,10 @@ public interface ExtensionConfigValidator {
     record Step(String owner, String expected, Runnable work, Predicate<String> classNames, boolean preventsStart) {
         public Step(String owner, String expected, Runnable work, Predicate<String> classNames) {
             this(owner, expected, work, classNames, true);
+        }
+
+        public Step failingAfterStart() {
+            return new Step(owner, expected, work, classNames, false);
         }
     }
 

@@ -47,6 +47,8 @@ public final class ReleaseChecker {
     private final List<WrongValue> wrongValues = new ArrayList<>();
     /** The names of the {@link #wrongValues} that prevent the start. */
     private final Set<String> fatal = new HashSet<>();
+    /** A step that fails after the start may repeat the one before it. */
+    private final Set<FailedStep> failedSteps = new HashSet<>();
 
     /**
      * @param state has only names that the application may get
@@ -59,6 +61,9 @@ public final class ReleaseChecker {
 
     /** @param isSecret whether only the stand-in of a secret is wrong */
     private record WrongValue(String name, String value, CodedReason reason, boolean isSecret) {
+    }
+
+    private record FailedStep(String owner, String expected) {
     }
 
     /** @param converters the application's configuration */
@@ -214,9 +219,28 @@ public final class ReleaseChecker {
 
     private void judgeStep(ExtensionStepCheck check) {
         ExtensionConfigValidator.Step step = check.recorded().step();
-        if (!check.succeeds()) {
-            add(step.preventsStart() ? INVALID : WRONG_LATER, step.owner() + " needs " + step.expected());
+        if (check.succeeds() || !failedSteps.add(new FailedStep(step.owner(), step.expected()))) {
+            return;
         }
+        List<String> stored = check.valuesRead().filter(it -> config.storedInputs(it).contains(it)).sorted().toList();
+        List<String> wrong = wrongValues.stream().filter(it -> !it.isSecret).map(WrongValue::name).filter(stored::contains)
+                .toList();
+        if (!wrong.isEmpty()) {
+            wrong.stream().filter(_ -> step.preventsStart()).forEach(fatal::add);
+        } else if (stored.stream().anyMatch(this::isParsedSecret)) {
+            add(UNCHECKED, step.owner() + " needs the value of a secret");
+        } else {
+            add(step.preventsStart() ? INVALID : WRONG_LATER, stored.isEmpty() ? step.owner() + " needs " + step.expected()
+                    : PropertyName.shortened(stored, it -> it) + " (stored) can't be used by " + step.owner()
+                            + ", which needs " + step.expected());
+        }
+    }
+
+    /** A password can be any text, so its stand-in is not why a step fails. */
+    private boolean isParsedSecret(String name) {
+        List<PropertyDeclaration> places = schema.declarationsOf(name);
+        return dependsOnSecret(name)
+                && (places.isEmpty() || places.stream().anyMatch(it -> it.isExpression() || !it.type().is(String.class)));
     }
 
     private List<WrongValue> wrongAt(Predicate<PropertyDeclaration> places) {
@@ -229,7 +253,7 @@ public final class ReleaseChecker {
         names.forEach(name -> config.storedInputs(name).stream().filter(it -> !it.equals(name)).forEach(referredTo::add));
         dependents.allInputs().forEach(referredTo::add);
         given.state.names().map(it -> ParsedName.of(it).withoutProfile()).distinct().forEach(name -> {
-            if (schema.effect(name) == ChangeEffect.UNUSED && !referredTo.contains(name)) {
+            if (schema.effect(name) == ChangeEffect.UNUSED && !referredTo.contains(name) && !schema.isReadByName(name)) {
                 // Fault Tolerance and REST clients also read the names of MicroProfile, such as Retry/maxRetries.
                 boolean mayBeOfExtension = name.contains("/");
                 add(mayBeOfExtension ? UNCHECKED : UNREAD, mayBeOfExtension ? "whether an extension reads " + name : name);

@@ -34,6 +34,8 @@ import io.quarkiverse.raftconfig.it.cluster.fixtures.ThreeReplicas;
 class ReleaseCheckIT {
     private static final Path DIRECTORY = ThreeReplicas.directory(ReleaseCheckIT.class);
     private static final Path NEXT = Path.of(ThreeReplicas.required("cluster.next-version"));
+    /** Has jobs, Fault Tolerance, and code that calls {@code Config}. */
+    private static final Path LIVE = Path.of(ThreeReplicas.required("cluster.live"));
     private static final Map<String, String> KEY = Map.of("QUARKUS_RAFT_CONFIG_SECRETS_KEY", Cluster.secret());
     private static final Replica STORE = new Replica("store", Ports.free(), DIRECTORY.resolve("store"), ThreeReplicas.jar(),
             LongLimits.JVM, KEY);
@@ -44,6 +46,7 @@ class ReleaseCheckIT {
     /** Of both the check and the real start. */
     private final Map<String, String> variables = new HashMap<>();
     private Path directory = DIRECTORY;
+    private Path release = NEXT;
 
     @BeforeAll
     static void startTheFirstVersion() {
@@ -130,22 +133,67 @@ class ReleaseCheckIT {
         assertThat(directory.resolve("check")).isEmptyDirectory();
     }
 
+    @Test
+    void aNewJobCannotParseItsSchedule() throws IOException {
+        release = LIVE;
+        store(Map.of("jobs.tick", "at noon"));
+
+        assertThat(check(WOULD_FAIL)).contains("Invalid:\n  jobs.tick (stored) can't be used by @Scheduled(cron)")
+                .doesNotContain("noon");
+        assertThat(logOfFailedStart()).contains("cron");
+    }
+
+    @Test
+    void aNewRetryCannotUseItsSetting() throws IOException {
+        release = LIVE;
+        store(Map.of("Retry/maxRetries", "-7"));
+
+        assertThat(check(WOULD_FAIL)).contains("Invalid:\n  Retry/maxRetries (stored) can't be used by Fault Tolerance")
+                .doesNotContain("Wrong, though");
+        assertThat(logOfFailedStart()).contains("maxRetries");
+    }
+
+    @Test
+    void validSchedulesAndSettingsPassAndSoDoesASecretSchedule() throws IOException {
+        release = LIVE;
+        store(Map.of("jobs.report", "1h", "Retry/maxRetries", "1", "notice.lines", "2",
+                "quarkus.http.access-log.enabled", "true"));
+        STORE.api().put("jobs.tick", "?secret=true&unknown=accept", "0 0 12 * * ?").expect(201);
+
+        assertThat(check(0)).contains("jobs.tick is secret").doesNotContain("not declared", "parses at its start");
+        logOfGoodStart();
+    }
+
+    @Test
+    void aMemberIgnoresALimitThatOnlyFollowersTake() throws IOException {
+        String export = "quarkus.http.limits.max-body-size=large\n";
+        assertThat(check(export, 0)).contains("max-body-size is protected, so its stored value is ignored");
+
+        variables.putAll(Map.of("QUARKUS_RAFT_CONFIG_FOLLOW", "127.0.0.1:" + Ports.free(), "QUARKUS_RAFT_CONFIG_APPLICATION",
+                "shop"));
+        assertThat(check(export, WOULD_FAIL)).contains("Invalid:\n  quarkus.http.limits.max-body-size (stored)");
+    }
+
     private static void store(Map<String, String> values) throws IOException {
         STORE.api().patch("?unknown=accept", new ObjectMapper().writeValueAsString(values)).expect(200);
     }
 
     private String check(int exitCode) throws IOException {
+        return check(STORE.api().get("/export?format=properties").expect(200).body(), exitCode);
+    }
+
+    private String check(String export, int exitCode) throws IOException {
         Shell shell = new Shell(Files.createDirectories(directory.resolve("check")));
-        Files.writeString(directory.resolve("export"), STORE.api().get("/export?format=properties").expect(200).body());
+        Files.writeString(directory.resolve("export"), export);
         variables.forEach(shell::set);
-        return shell.run("\"$JAVA_HOME/bin/java\" -XX:TieredStopAtLevel=1 -jar '" + NEXT.toAbsolutePath()
+        return shell.run("\"$JAVA_HOME/bin/java\" -XX:TieredStopAtLevel=1 -jar '" + release.toAbsolutePath()
                 + "' raft-config-tool check - < ../export").failure(exitCode);
     }
 
     private Replica start() throws IOException {
         Path backup = Files.write(directory.resolve("backup"),
                 Requests.at(STORE).get("/raft-config/v1/backup").then().statusCode(200).extract().asByteArray());
-        Replica next = new Replica("next", Ports.free(), directory.resolve("next"), NEXT, LongLimits.JVM, KEY);
+        Replica next = new Replica("next", Ports.free(), directory.resolve("next"), release, LongLimits.JVM, KEY);
         next.set("QUARKUS_RAFT_CONFIG_STARTUP_BACKUP", backup.toAbsolutePath().toString());
         variables.forEach(next::set);
         next.start();
