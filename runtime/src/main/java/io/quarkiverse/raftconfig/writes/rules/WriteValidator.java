@@ -20,6 +20,7 @@ import io.quarkiverse.raftconfig.properties.command.Transaction.Compare;
 import io.quarkiverse.raftconfig.properties.name.FeatureFlags;
 import io.quarkiverse.raftconfig.properties.name.LogLevelNames;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
+import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.properties.name.RestClientHeaderNames;
 import io.quarkiverse.raftconfig.properties.name.StorableSettings;
@@ -214,7 +215,9 @@ public record WriteValidator(WriteLimits limits, ApplicationChecks values, Secre
             }
             CodedReason ofApplication = values.isOfAnotherApplication(change.name()) ? null
                     : values.whyProtected(change.name());
-            if (ofApplication != null) {
+            if (lacksApplication(change.name()) && (ofApplication == null || !ofApplication.is(ReasonCode.FIXED_BY_BUILD))) {
+                return ReasonCode.NEEDS_APPLICATION.of();
+            } else if (ofApplication != null) {
                 return ofApplication;
             } else if (needsConfirmation(change.name()) && names().isStorableForOthers(change.name())) {
                 return ReasonCode.PROTECTED_UNLESS_OPENED.of();
@@ -222,6 +225,13 @@ public record WriteValidator(WriteLimits limits, ApplicationChecks values, Secre
             return names().isStorableForOthers(change.name()) ? ReasonCode.PROTECTED_SETTING.of() : ReasonCode.PROTECTED.of();
         }
         return problem;
+    }
+
+    /** In a store for other applications, its own build says nothing about a setting that one of them may take. */
+    private boolean lacksApplication(String name) {
+        String profile = ParsedName.of(name).profile();
+        return values.storesSettingsOfOthers() && !names().embedding().isEmbedded() && names().isStorableForOthers(name)
+                && (profile == null || PropertyName.isStandardProfile(profile));
     }
 
     private static void addIfAny(List<CodedViolation> violations, String name, @Nullable CodedReason problem) {

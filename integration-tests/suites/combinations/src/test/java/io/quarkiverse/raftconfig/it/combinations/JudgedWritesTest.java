@@ -216,11 +216,16 @@ class JudgedWritesTest {
 
     @ParameterizedTest
     @ValueSource(strings = { "%orders.quarkus.rest-client.bank.trust-store",
-            "%orders.quarkus.rest-client.keystore.url", "%prod.quarkus.datasource.jdbc.max-size",
-            "%shop.quarkus.datasource.jdbc.max-size",
-            "quarkus.datasource.jdbc.max-size" })
+            "%orders.quarkus.rest-client.keystore.url", "%shop.quarkus.datasource.jdbc.max-size" })
     void allOtherSettingsStayProtected(String name) {
         assertRejected(put(name, "1").query("unknown", "accept"), "is protected");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = { "quarkus.datasource.jdbc.max-size", "%prod.quarkus.datasource.jdbc.max-size",
+            "quarkus.datasource.jdbc.max-lifetime" })
+    void aSettingWithoutAnApplicationNeedsOne(String name) {
+        assertRejected(put(name, "1").query("unknown", "accept"), "can only be stored for one application");
     }
 
     @ParameterizedTest

@@ -68,6 +68,11 @@ class StoreRunIT {
             // then it uses them
             assertThat(printed.getFirst()).contains("+ shop.banner: \"Welcome\"", "Keep these in the file:");
             soon().until(() -> Requests.injectedBanner(service), "Hello"::equals);
+
+            // and a setting of Quarkus needs only its name
+            String tune = exports + "raft-config set quarkus.http.idle-timeout 5M --dry-run";
+            assertThat(shell.run(tune).failure(1)).contains("Add --app.").doesNotContain("raft-config.open");
+            assertThat(shell.run(tune + " --app orders").success()).contains("after a restart");
         }
 
         // when they are promoted, then the second store has them
