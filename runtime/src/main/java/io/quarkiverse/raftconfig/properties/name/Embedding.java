@@ -20,11 +20,8 @@ public record Embedding(boolean isEmbedded, @Nullable String application) {
         return application == null || name.startsWith("%") ? null : ParsedName.withProfile(application, name);
     }
 
-    /** Whether the store is embedded, and {@code name} has no profile that could stand for an application. */
-    boolean hasWithoutOwner(String name) {
-        if (!isEmbedded) {
-            return false;
-        }
+    /** Whether {@code name} has no profile that could stand for an application. */
+    public static boolean hasNoOwner(String name) {
         String profile = ParsedName.of(name).profile();
         return profile == null || PropertyName.isStandardProfile(profile);
     }

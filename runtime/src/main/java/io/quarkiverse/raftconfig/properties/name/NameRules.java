@@ -147,17 +147,23 @@ public final class NameRules {
     }
 
     /**
-     * Whether {@code name} is a setting of the embedding application, although it is not stored as an own property. No other
-     * application may get it.
+     * Whether {@code name} is a setting that only an embedding application can have, although it is not an own property. No
+     * other application may get it. A follower that serves others gives the same answer as a member.
      */
     public boolean isSettingOfEmbedding(String name) {
-        return embedding.hasWithoutOwner(name) && needsOpening(name);
+        return Embedding.hasNoOwner(name) && needsOpening(name);
+    }
+
+    /** Whether the application takes {@code name} as a setting of Quarkus or a library, and nobody has permitted it for all. */
+    public boolean isOwnSetting(String name) {
+        return (isOpened(name) || !reachedBy(name).isEmpty()) && !isProtected(name)
+                && !matches(permitted, ParsedName.of(name).bare());
     }
 
     /** In an embedded store, the application needs no name for the settings that it has opened. */
     private boolean isOpened(String name) {
         return declared.opened().include(name)
-                || (embedding.hasWithoutOwner(name) && declared.opened().includeInAnyProfile(name));
+                || (embedding.isEmbedded() && Embedding.hasNoOwner(name) && declared.opened().includeInAnyProfile(name));
     }
 
     public boolean isProtected(String name) {
@@ -421,17 +427,25 @@ public final class NameRules {
 
     /** Whether a new value of {@code name} must be tried before it is written. */
     public boolean isTriedFirst(String name) {
-        return haveTrials() && triedFirst.listsOf(name).anyMatch(it -> isListed(it, name));
+        return haveTrials() && triedFirst.listsOf(withOwner(name)).anyMatch(it -> isListed(it, name));
     }
 
     /** Whether a list for the application in the profile of {@code name} requires a trial. */
     public boolean isTriedForApplication(String name) {
-        return triedFirst.applicationListsOf(name).anyMatch(it -> isListed(it, name));
+        return triedFirst.applicationListsOf(withOwner(name)).anyMatch(it -> isListed(it, name));
     }
 
     /** Whether a second person must approve a change of {@code name}. */
     public boolean needsApproval(String name) {
-        return haveApprovals() && approved.listsOf(name).anyMatch(it -> isListed(it, name));
+        return haveApprovals() && approved.listsOf(withOwner(name)).anyMatch(it -> isListed(it, name));
+    }
+
+    /** The lists of an embedding application also hold for its settings that are not stored as own properties. */
+    private String withOwner(String name) {
+        String application = embedding.application();
+        return application != null && isSettingOfEmbedding(name)
+                ? ParsedName.withProfile(application, ParsedName.of(name).withoutProfile())
+                : name;
     }
 
     /** Whether a second person must approve the changes of some names. */

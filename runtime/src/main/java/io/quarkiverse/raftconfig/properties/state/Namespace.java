@@ -21,7 +21,7 @@ import io.quarkiverse.raftconfig.properties.name.ParsedName;
  * stored              x means
  * %orders.x           %orders.x
  * %orders.x and x     %orders.x
- * x, or nothing       x
+ * x, or nothing       x, unless it is a new setting
  * </pre>
  *
  * In any other store, and for an application without a name, each name means itself.
@@ -54,9 +54,13 @@ public record Namespace(NameRules names, CollectionForms forms, ClientVisibleSta
         return own != null && state.planOf(own) != null ? own : name;
     }
 
-    /** The stored name that gets a new value for {@code name}. An own property that is only planned counts too. */
+    /**
+     * The stored name that gets a new value for {@code name}. An own property that is only planned counts too. A new setting
+     * becomes an own property, because other applications may have a pool or a client with the same name.
+     */
     public String written(String name) {
-        return stored(planned(name));
+        String own = names.embedding().own(name);
+        return own != null && names.isOwnSetting(name) && !decides(name) && state.planOf(name) == null ? own : stored(planned(name));
     }
 
     public Optional<Property> get(String name) {
@@ -79,15 +83,15 @@ public record Namespace(NameRules names, CollectionForms forms, ClientVisibleSta
         return !stored(name).equals(name);
     }
 
-    /** Whether {@code own} is stored, or else its list, the other form of its list or map, or another name of its setting. */
-    private boolean decides(String own) {
+    /** Whether {@code name} is stored, or else its list, the other form of its list or map, or another name of its setting. */
+    private boolean decides(String name) {
         NavigableMap<String, Property> all = state.table().properties();
-        ParsedName parsed = ParsedName.of(own);
-        if (!ConfigTable.hasBelow(own.substring(0, own.length() - parsed.withoutProfile().length()), all)) {
+        ParsedName parsed = ParsedName.of(name);
+        if (!ConfigTable.hasBelow(name.substring(0, name.length() - parsed.withoutProfile().length()), all)) {
             return false;
         }
-        return all.containsKey(own) || !forms.elementsOf(own, all).isEmpty() || !forms.wholesOf(own, all::containsKey).isEmpty()
+        return all.containsKey(name) || !forms.elementsOf(name, all).isEmpty() || !forms.wholesOf(name, all::containsKey).isEmpty()
                 || parsed.listsAround().stream().anyMatch(list -> ConfigTable.hasBelow(list + "[0]", all))
-                || names.namesOfSetting(own).stream().anyMatch(all::containsKey);
+                || names.namesOfSetting(name).stream().anyMatch(all::containsKey);
     }
 }

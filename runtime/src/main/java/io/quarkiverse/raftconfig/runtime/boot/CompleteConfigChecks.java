@@ -40,7 +40,7 @@ record CompleteConfigChecks(SmallRyeConfig config, RaftConfigSource source, Vali
             RaftConfigLog.LOG.referencesIgnored(nodeId, ignored);
         }
         Predicate<String> isOwn = name -> settings.application().filter(it -> it.equals(ParsedName.of(name).profile()))
-                .isPresent() || names.isSettingOfEmbedding(name);
+                .isPresent() || (names.embedding().isEmbedded() && names.isSettingOfEmbedding(name));
         List<String> notOpened = stored.stream().filter(isOwn).filter(names::needsOpening).filter(names::isProtected).toList();
         if (!notOpened.isEmpty()) {
             RaftConfigLog.LOG.settingsNotOpened(nodeId, PropertyName.shortened(notOpened, name -> name));

@@ -1,5 +1,6 @@
 package io.quarkiverse.raftconfig.writes.rules;
 
+import io.quarkiverse.raftconfig.properties.name.Embedding;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -229,9 +230,8 @@ public record WriteValidator(WriteLimits limits, ApplicationChecks values, Secre
 
     /** In a store for other applications, its own build says nothing about a setting that one of them may take. */
     private boolean lacksApplication(String name) {
-        String profile = ParsedName.of(name).profile();
-        return values.storesSettingsOfOthers() && !names().embedding().isEmbedded() && names().isStorableForOthers(name)
-                && (profile == null || PropertyName.isStandardProfile(profile));
+        return values.storesSettingsOfOthers() && !names().embedding().isEmbedded() && Embedding.hasNoOwner(name)
+                && names().isStorableForOthers(name);
     }
 
     private static void addIfAny(List<CodedViolation> violations, String name, @Nullable CodedReason problem) {

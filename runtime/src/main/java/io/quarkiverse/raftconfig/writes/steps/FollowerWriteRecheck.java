@@ -40,7 +40,7 @@ public record FollowerWriteRecheck(RetryingNodeClient nodeClient, WriteResolver 
         WriteCall call = WriteCall.of(write, nodeClient);
         WriteContext local = reader.local();
         Write draft = resolver.draft(write, local);
-        WriteContextReader.StateNeed need = reader.needOf(draft, local);
+        WriteContextReader.StateNeed need = reader.needOf(draft, draft, local);
         return reader.read(call, need, local).thenComposeAsync(context -> {
             if (context.stored().remembers(command)) {
                 // It is a retry, which the state answers with the first outcome.

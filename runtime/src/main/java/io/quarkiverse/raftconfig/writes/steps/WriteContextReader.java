@@ -38,8 +38,10 @@ record WriteContextReader(RetryingNodeClient nodeClient, WriteValidator validato
         }
     }
 
-    StateNeed needOf(Write write, WriteContext local) {
-        return new StateNeed(dependsOnState(write, local), local.firstAttempt(write) != null);
+    /** @param asked the write with the names that its caller has given */
+    StateNeed needOf(Write asked, Write draft, WriteContext local) {
+        return new StateNeed(dependsOnState(draft, local) || StoredNames.dependOnState(asked, local),
+                local.firstAttempt(draft) != null);
     }
 
     /** Makes a linearizable read if the write depends on stored values, unless it is a retry or its caller has made one. */
@@ -57,8 +59,7 @@ record WriteContextReader(RetryingNodeClient nodeClient, WriteValidator validato
         // For the dry run of a follower, the follower makes the read itself.
         boolean needsPreview = write.isOnlyChecked() && write.origin() != Write.Origin.FOLLOWER;
         return !write.kind().listsChanges() || rules.needCurrentState(write) || needsPreview
-                || FormReplacement.concerns(write, local) || StoredNames.dependOnState(write, local)
-                || applications.needCurrentState(write, local);
+                || FormReplacement.concerns(write, local) || applications.needCurrentState(write, local);
     }
 
     private WriteContext contextOf(PublishedState state) {

@@ -86,7 +86,7 @@ public final class Writer {
         Write draft = resolver.draft(asked, local);
 
         // 2. Read the current state, if stored values matter.
-        WriteContextReader.StateNeed need = reader.needOf(draft, local);
+        WriteContextReader.StateNeed need = reader.needOf(call.asked(), draft, local);
         Executor afterRead = need.executorAfterRead(call);
         return reader.read(call, need, local).thenComposeAsync(context -> {
             if (!StoredNames.of(call.asked(), context).transaction().equals(asked.transaction())) {

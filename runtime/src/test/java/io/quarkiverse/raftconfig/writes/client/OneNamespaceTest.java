@@ -94,8 +94,34 @@ class OneNamespaceTest {
 
     @Test
     void anOpenedSettingNeedsNoName() {
-        assertThat(store.put(SETTING, "jdbc:h2:mem:a").name()).isEqualTo(SETTING);
+        assertThat(store.put(SETTING, "jdbc:h2:mem:a").name()).isEqualTo("%shop." + SETTING);
         assertThat(storeOf(null, new Embedding(true, null)).put(SETTING, "jdbc:h2:mem:a").name()).isEqualTo(SETTING);
+    }
+
+    @Test
+    void aSettingFromBeforeTheNameStaysWhereItIs() {
+        store.apply(Changes.put(Map.of(SETTING, "jdbc:h2:mem:a", "%shop." + SETTING, "jdbc:h2:mem:b")));
+        store.delete(SETTING);
+
+        store.put(SETTING, "jdbc:h2:mem:c");
+
+        assertThat(stored()).containsExactly(SETTING + "=jdbc:h2:mem:c");
+    }
+
+    @Test
+    void theListsOfTheApplicationHoldForItsSettingsInEachLayer() {
+        NameRules names = rulesOf("shop", new Embedding(true, "shop"), List.of("%shop.quarkus.datasource.*", "%shop.a"));
+
+        assertThat(List.of(SETTING, "%prod." + SETTING)).allMatch(names::needsApproval).allMatch(names::isTriedFirst);
+        assertThat(names.needsApproval("a")).isFalse();
+    }
+
+    @Test
+    void aFollowerThatServesOthersAlsoKeepsTheSettingsFromThem() {
+        NameRules ofFollower = rulesOf(null, Embedding.NONE, List.of());
+
+        assertThat(ofFollower.isSettingOfEmbedding("quarkus.datasource.password")).isTrue();
+        assertThat(List.of("%orders." + SETTING, "quarkus.log.level", "a")).noneMatch(ofFollower::isSettingOfEmbedding);
     }
 
     @Test
@@ -112,11 +138,16 @@ class OneNamespaceTest {
     }
 
     private static ConfigStore storeOf(@Nullable String application, Embedding embedding) {
-        RestrictedNames none = RestrictedNames.of(List.of(), List.of());
-        NameRules names = new NameRules(null, NameRules.SECRET, none, none,
-                new DeclaredNames(name -> false, name -> false, null, new OpenedSettings(application, SETTING::equals)),
-                embedding);
+        NameRules names = rulesOf(application, embedding, List.of());
         return new BlockingConfigStore(new ConfigClient(new InMemoryNode(), TestRules.of(WriteLimits.DEFAULTS, names), ANY, 10),
                 ANY);
+    }
+
+    /** @param restricted the globs that need a trial and an approval */
+    private static NameRules rulesOf(@Nullable String application, Embedding embedding, List<String> restricted) {
+        RestrictedNames lists = RestrictedNames.of(List.of(), restricted);
+        return new NameRules(null, NameRules.SECRET, lists, lists,
+                new DeclaredNames(name -> false, name -> false, null, new OpenedSettings(application, SETTING::equals)),
+                embedding);
     }
 }

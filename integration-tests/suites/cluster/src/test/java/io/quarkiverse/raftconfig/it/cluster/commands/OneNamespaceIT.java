@@ -150,6 +150,26 @@ class OneNamespaceIT {
     }
 
     @Test
+    void aFollowerWithTheSamePoolKeepsItsSize() {
+        String size = "quarkus.datasource.jdbc.max-size";
+
+        assertThat(run("set " + size + " 2 --await-all")).contains("(live").doesNotContain("shared");
+
+        assertThat(run("get " + size + " --effective")).endsWith("\n2\n");
+        assertThat(run("get " + size + " --effective --app reports")).endsWith("\n4\n");
+    }
+
+    @Test
+    void aFileWithANewSettingIsAppliedOnlyOnce() throws IOException {
+        Files.writeString(HOME.resolve("tuned.properties"), "till.drawers=3\n" + OPENED + "=select 1\n");
+
+        run("apply tuned.properties --drift overwrite --yes");
+
+        assertThat(run("get " + OPENED)).isEqualTo("select 1\n");
+        assertThat(run("apply tuned.properties --dry-run")).contains("no changes");
+    }
+
+    @Test
     void aSharedValueBehindAnOwnOneStaysWithTheOtherApplications() throws IOException {
         // given a name in both layers
         run("set till.drawers 2");
