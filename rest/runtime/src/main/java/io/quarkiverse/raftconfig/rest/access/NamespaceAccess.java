@@ -1,5 +1,11 @@
 package io.quarkiverse.raftconfig.rest.access;
 
+import io.quarkiverse.raftconfig.rest.http.Problem;
+import io.quarkiverse.raftconfig.PropertyChange;
+import io.quarkiverse.raftconfig.ReadOptions;
+import io.smallrye.mutiny.Uni;
+import java.util.List;
+import java.time.Duration;
 import java.util.Set;
 import java.util.function.Predicate;
 
@@ -47,6 +53,29 @@ public record NamespaceAccess(ApiCall call, ConfigClient client) {
         }
         Namespace namespace = client.namespace(state).asOf(revision);
         return name -> namespace.isHidden(name) && mayReadOwn(name);
+    }
+
+    /**
+     * The stored prefix that {@code prefix} means for a write that takes back the revisions after {@code after}, up to
+     * {@code last}. Such a write has only one prefix, so this fails if these revisions have changed both layers.
+     */
+    public Uni<String> changedPrefix(String prefix, long after, long last, Duration timeout) {
+        String own = prefix.isEmpty() ? null : embedding().own(prefix);
+        if (own == null || !Caller.of(call).rights().coverAll(Right.READ, own)) {
+            return Uni.createFrom().item(prefix);
+        }
+        return client.read(ReadOptions.LINEARIZABLE.withTimeout(timeout)).emitOn(call.memory().workers()).map(state -> {
+            List<String> changed = Namespace.withBothLayers(client.validator().names(), state).newestFirst()
+                    .dropWhile(it -> it.revision() > last).takeWhile(it -> it.revision() > after)
+                    .flatMap(it -> it.changes().stream()).map(PropertyChange::name).toList();
+            if (changed.stream().noneMatch(it -> it.startsWith(own))) {
+                return prefix;
+            } else if (changed.stream().noneMatch(it -> it.startsWith(prefix))) {
+                return own;
+            }
+            throw Problem.conflict("Both shared properties and own ones have changed below this prefix. Leave the prefix out, "
+                    + "or choose a longer one. To take back only the own ones, use the prefix " + own);
+        });
     }
 
     private boolean mayReadOwn(String name) {

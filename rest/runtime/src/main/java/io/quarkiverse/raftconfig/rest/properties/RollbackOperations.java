@@ -1,5 +1,7 @@
 package io.quarkiverse.raftconfig.rest.properties;
 
+import org.jspecify.annotations.Nullable;
+import io.quarkiverse.raftconfig.rest.access.NamespaceAccess;
 import java.util.List;
 
 import jakarta.ws.rs.core.Response.ResponseBuilder;
@@ -52,6 +54,13 @@ public final class RollbackOperations {
         Caller.of(call).requireWriteBelow(prefix);
         call.throwIfInvalid();
         long toRevision = wanted.toRevision();
+        return new NamespaceAccess(call, client).changedPrefix(prefix, toRevision, Long.MAX_VALUE, request.timeLeft())
+                .invoke(Caller.of(call)::requireWriteBelow)
+                .flatMap(stored -> rollBack(call, request, toRevision, stored, comment));
+    }
+
+    private Uni<ResponseBuilder> rollBack(ApiCall call, WriteRequest request, long toRevision, String prefix,
+            @Nullable String comment) {
         Transaction transaction = request.transaction(
                 request.commentOrDefault(request.commentOr(comment), RollbackWrite.defaultComment(toRevision)), List.of());
         Write write = request.write(new RollbackWrite(toRevision, prefix),

@@ -1,5 +1,6 @@
 package io.quarkiverse.raftconfig.rest.properties;
 
+import io.quarkiverse.raftconfig.rest.access.NamespaceAccess;
 import java.util.List;
 
 import jakarta.ws.rs.core.Response.ResponseBuilder;
@@ -53,7 +54,13 @@ public final class UndoOperations {
         Transaction transaction = request.transaction(
                 request.skipsTrial() ? comment : request.commentOrDefault(comment, UndoWrite.defaultComment(revision)),
                 List.of());
-        UndoWrite undo = new UndoWrite(revision, prefix, part != null);
+        return new NamespaceAccess(call, client).changedPrefix(prefix, revision - 1, revision, request.timeLeft())
+                .flatMap(stored -> undo(call, request, transaction, revision, stored, part != null));
+    }
+
+    private Uni<ResponseBuilder> undo(ApiCall call, WriteRequest request, Transaction transaction, long revision, String prefix,
+            boolean choosesPart) {
+        UndoWrite undo = new UndoWrite(revision, prefix, choosesPart);
         Write write = request.write(undo, undo.expecting(transaction, request.matchedRevision()));
         return Uni.createFrom().deferred(() -> {
             ClientVisibleState whole = client.state();

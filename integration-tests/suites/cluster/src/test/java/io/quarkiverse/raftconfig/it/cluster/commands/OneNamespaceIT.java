@@ -150,6 +150,25 @@ class OneNamespaceIT {
     }
 
     @Test
+    void aRollbackAndAnUndoWithAPrefixFindTheOwnValue() {
+        long good = revisionOf("set till.drawers 3 --app till");
+        run("undo " + revisionOf("set till.drawers 7") + " --prefix till. --yes");
+        assertThat(run("get till.drawers")).isEqualTo("3\n");
+
+        run("set till.drawers 8");
+        run("rollback " + good + " --prefix till. --yes");
+        assertThat(run("get till.drawers")).isEqualTo("3\n");
+
+        // A part is never taken for the whole.
+        run("set till.note Shared --accept unknown");
+        assertThat(SHELL.run("raft-config rollback " + good + " --prefix till. --yes").output()).contains("Both shared");
+    }
+
+    private static long revisionOf(String write) {
+        return SHELL.runChecked("raft-config " + write + " --json").json().path("revision").asLong();
+    }
+
+    @Test
     void aFollowerWithTheSamePoolKeepsItsSize() {
         String size = "quarkus.datasource.jdbc.max-size";
 
