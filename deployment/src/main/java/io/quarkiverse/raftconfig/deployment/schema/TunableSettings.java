@@ -38,6 +38,8 @@ final class TunableSettings {
                     + "|credentials?|key|iterations|skew|lockout|permissions|dkim|flood",
             // They decide which filter or login comes first.
             "order|(?<!thread-)priority",
+            // They run a job before it is due.
+            "fire-ahead",
             // They belong to another config source, which does not see stored values.
             "config",
             // They put more of a message into the log.
