@@ -218,6 +218,17 @@ class RestartUndoTest {
     }
 
     @Test
+    void aSettingOfTheMembersIsUndoneAlthoughAnotherApplicationFollowsThem() {
+        store.at("/applications",
+                RestartAnswers.applications(RestartAnswers.application("billing"), RestartAnswers.application("kiosk")));
+        store.answer(json("{" + NEEDS_RESTART.replace("zone", "quarkus.a") + "}"));
+        store.at("/restarts", running("a"), step("failed", FIRST_START_FAILED.replace("zone", "quarkus.a")));
+        history("{'name':'quarkus.a','type':'NEW','value':'Paris'}");
+
+        assertThat(user.run("set", "quarkus.a", "Paris", "--restart", "--yes").failure(8)).contains("has undone");
+    }
+
+    @Test
     void anOwnNameInASharedStoreIsUndone() {
         share(store);
         store.answer(json("{" + OWN_NEEDS_RESTART + "}"));

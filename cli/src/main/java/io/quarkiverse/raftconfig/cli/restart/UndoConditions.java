@@ -117,9 +117,11 @@ final class UndoConditions {
         if (change.usedBy().stream().anyMatch(it -> !it.application().equals(application))) {
             return true;
         }
-        // Once another application follows an embedded store, its names are as shared as those of any other store.
+        // Once another application follows an embedded store, its names are as shared as those of any other store. But its
+        // settings stay with the members, and a member that can't start endangers the store.
         boolean isOnlyApplication = before.option(application) == null;
-        return !isOnlyApplication && !change.name().startsWith("%" + application + ".");
+        boolean isSettingOfMembers = before.isEmbeddedIn(application) && change.name().startsWith("quarkus.");
+        return !isOnlyApplication && !isSettingOfMembers && !change.name().startsWith("%" + application + ".");
     }
 
     private Stream<String> names() {
