@@ -32,6 +32,9 @@ final class ToolCommand {
             int code = ScopedValue.where(RUNNING, true).call(() -> RaftConfigTool.run(ofTool, ReleaseCheck::of));
             // With exit, the shutdown hook of Quarkus would wait for the end of this start.
             Runtime.getRuntime().halt(code);
+        } else if (arguments.contains(NAME) || List.of(System.getProperty("sun.java.command", "").split(" ")).contains(NAME)) {
+            // A start would join the cluster and migrate the database, in a pipeline that only wants a check.
+            Runtime.getRuntime().halt(RaftConfigTool.rejectMisplaced(NAME));
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.quarkiverse.raftconfig.tool;
 
+import java.util.Objects;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.StringReader;
@@ -25,12 +26,13 @@ import io.quarkiverse.raftconfig.tool.ToolArguments.WrongException;
  * The stored values, as an export in the format {@code properties} has them.
  *
  * @param secrets the names whose values the export leaves out
- * @param part the names that it was limited to, such as {@code %orders.*}; null if its first line names none
+ * @param part the names that it was limited to, such as {@code %orders.*}; empty for all, and null if it lacks the
+ *        first line that says so
  */
 public record ExportFile(Map<String, String> values, Set<String> secrets, @Nullable String part) {
     /** {@link Properties} accepts any text, so it would also take YAML, JSON or an error message for values. */
     private static final Pattern LINE = Pattern.compile("\\s*+(?:[#!].*+|(?:[^\\s=:\\\\]|\\\\.)++\\s*+=.*+)?", Pattern.DOTALL);
-    private static final Pattern OF_PART = Pattern.compile("# Exported at revision \\d+ of cluster \\S+, ([!-~]+)");
+    private static final Pattern OF_PART = Pattern.compile("# Exported at revision \\d+ of cluster [^\\s,]+(?:, ([!-~]+))?");
 
     /** @param file {@code -} for {@code in} */
     static ExportFile read(String file, InputStream in) throws WrongException {
@@ -58,7 +60,8 @@ public record ExportFile(Map<String, String> values, Set<String> secrets, @Nulla
         Map<String, String> values = new TreeMap<>();
         properties.forEach((name, value) -> values.put((String) name, DollarEscapes.unescape((String) value)));
         Matcher note = OF_PART.matcher(text);
-        return new ExportFile(values, Set.copyOf(WithheldSecrets.in(text)), note.lookingAt() ? note.group(1) : null);
+        return new ExportFile(values, Set.copyOf(WithheldSecrets.in(text)), 
+                note.lookingAt() ? Objects.requireNonNullElse(note.group(1), "") : null);
     }
 
     private static void requireProperties(List<String> lines) throws WrongException {

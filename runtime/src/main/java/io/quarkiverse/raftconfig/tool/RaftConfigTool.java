@@ -122,6 +122,13 @@ public final class RaftConfigTool {
         }
     }
 
+    /** For a command line that has the {@code name} of this tool in another place than it belongs. Returns the exit code. */
+    public static int rejectMisplaced(String name) {
+        System.err.println(name + " must be the first argument, so put options such as -D before -jar. If the application has "
+                + "its own main method, that method must pass its arguments to Quarkus.run.");
+        return WRONG_ARGUMENTS;
+    }
+
     private static int check(String file, @Nullable Function<ExportFile, ReleaseReport> application, PrintStream out,
             PrintStream err) throws WrongException {
         ExportFile export = ExportFile.read(file, System.in);

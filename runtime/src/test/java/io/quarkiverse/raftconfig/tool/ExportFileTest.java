@@ -29,12 +29,13 @@ class ExportFileTest {
 
         assertThat(export.values()).isEqualTo(Map.of("%tix.banner", "5 $$ für dich", "a:b", ""));
         assertThat(export.secrets()).containsExactly("tix.api-key");
-        assertThat(export.part()).isNull();
+        assertThat(export.part()).isEmpty();
     }
 
     @Test
     void noticesAnExportOfOnlySomeNames() throws WrongException {
         assertThat(read("# Exported at revision 7 of cluster 0a1b, %tix.*\nfee=1\n").part()).isEqualTo("%tix.*");
+        assertThat(read("fee=1\n").part()).isNull();
     }
 
     @ParameterizedTest

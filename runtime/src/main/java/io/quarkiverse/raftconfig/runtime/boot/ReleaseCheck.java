@@ -90,7 +90,7 @@ public final class ReleaseCheck {
 
         Map<String, String> values = new TreeMap<>(export.values());
         export.secrets().forEach(name -> values.putIfAbsent(name, ReleaseChecker.STAND_IN));
-        List<Change> readable = readable(values, parts);
+        List<Change> readable = readable(values, export.part(), parts);
         HypotheticalState state = HypotheticalState.EMPTY.after(readable);
         Set<String> secrets = export.secrets().stream().map(it -> ParsedName.of(it).withoutProfile())
                 .collect(Collectors.toSet());
@@ -108,14 +108,23 @@ public final class ReleaseCheck {
         findings.addAll(new ReleaseChecker(schema, config, hypothetical, dependents, constraints,
                 new ReleaseChecker.Values(state, secrets, ArcBeans.earlyPlaces())).check());
         dependents.skippedValidators().forEach(this::addSkipped);
-        if (export.part() != null) {
-            findings.add(new ReleaseFinding(Kind.UNCHECKED, "other stored values: the export has only " + export.part()));
-        }
+        addLimits(export.part());
 
         String build = parts.setup.settings()
                 .applicationOr(() -> config.getOptionalValue("quarkus.application.name", String.class))
                 + config.getOptionalValue("quarkus.application.version", String.class).map(" "::concat).orElse("");
         return new ReleaseReport(build, config.getProfiles(), readable.size(), findings);
+    }
+
+    /** @param part as {@link ExportFile#part} */
+    private void addLimits(@Nullable String part) {
+        findings.add(new ReleaseFinding(Kind.UNCHECKED, "temporary and planned values, and the settings quarkus.raft-config.*"));
+        if (part == null) {
+            findings.add(new ReleaseFinding(Kind.UNCHECKED,
+                    "whether the export has all stored values. Only a file of raft-config export FILE says that"));
+        } else if (!part.isEmpty()) {
+            findings.add(new ReleaseFinding(Kind.UNCHECKED, "other stored values: the export has only " + part));
+        }
     }
 
     private List<ConfigSource> createSource(ConfigSourceContext context) {
@@ -133,11 +142,11 @@ public final class ReleaseCheck {
     }
 
     /** The values that the application may get, under their stored names. The others become findings. */
-    private List<Change> readable(Map<String, String> values, Source parts) {
+    private List<Change> readable(Map<String, String> values, @Nullable String part, Source parts) {
         List<Change> readable = new ArrayList<>();
         Set<String> otherProfiles = new TreeSet<>();
         values.forEach((exported, value) -> {
-            String name = storedName(exported, parts);
+            String name = storedName(exported, part, parts);
             if (!ParsedName.of(name).isReadWith(parts.setup.profiles())) {
                 otherProfiles.add(Objects.requireNonNull(ParsedName.of(name).profile()));
             } else if (parts.names.isProtected(name)) {
@@ -155,11 +164,11 @@ public final class ReleaseCheck {
         return readable;
     }
 
-    /** The export of one application has its own properties without its name. Some settings can only be own properties. */
-    private static String storedName(String exported, Source parts) {
-        boolean canBeShared = ParsedName.of(exported).profile() != null || !parts.names.isProtected(exported);
-        return canBeShared ? exported
-                : parts.setup.settings().application().map(it -> ParsedName.withProfile(it, exported)).orElse(exported);
+    /** The export of one application has its own properties without its name. */
+    private static String storedName(String exported, @Nullable String part, Source parts) {
+        return parts.setup.settings().application()
+                .filter(it -> part != null && part.startsWith("%" + it + ".") && ParsedName.of(exported).profile() == null)
+                .map(it -> ParsedName.withProfile(it, exported)).orElse(exported);
     }
 
     /** A follower usually has its name from its token. Without it, the check would miss all its own properties. */

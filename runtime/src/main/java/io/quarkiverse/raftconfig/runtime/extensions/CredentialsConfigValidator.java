@@ -21,7 +21,7 @@ public class CredentialsConfigValidator implements ExtensionConfigValidator {
             String both = use.name() + ".user and " + use.name() + ".password";
             return Stream.of(
                     new Step(OWNER, "both " + both + ", or neither. Change them in one write", () -> requireWhole(use),
-                            name -> false, false),
+                            name -> false).failingAfterStart(),
                     new Step(OWNER, "values for " + both + ", because the application has no other login",
                             () -> use.login(use.loginsOfClients()), name -> false));
         }).toList();

@@ -143,7 +143,7 @@ public class LiveRestClients implements ExtensionConfigValidator {
     }
 
     private static Step step(Class<?> type, String expected, Runnable work) {
-        return new Step("the REST client " + type.getName(), expected, work, name -> false);
+        return new Step("the REST client " + type.getName(), expected, work, name -> false).failingAfterStart();
     }
 
     /** The interface of a bean that Quarkus has generated, if it is live. */

@@ -41,7 +41,7 @@ record NamedResourceSettings(List<String> prefixes) {
                     if (hasTwoForms(settings)) {
                         throw new IllegalStateException(owner + " has settings in two forms");
                     }
-                }, name -> false);
+                }, name -> false).failingAfterStart();
     }
 
     /**

@@ -167,12 +167,18 @@ public final class ReleaseChecker {
         for (CodedViolation problem : problems) {
             if (problem.reason().is(ReasonCode.GROUP_INCOMPLETE)) {
                 addMissing(problem.name(), group.owner(problem.name()));
-            } else if (!problem.name().equals(group.prefix()) || causes.isEmpty()) {
+            } else if (!problem.name().equals(group.prefix()) || (causes.isEmpty() && !comparesSecret(group))) {
                 add(INVALID, problem.sentence().strip());
             } else if (causes.stream().allMatch(WrongValue::isSecret)) {
                 addNeedsSecret(group.owner(group.prefix()));
             }
         }
+    }
+
+    /** Whether a constraint on several properties gets the stand-in of a secret. */
+    private boolean comparesSecret(MappingGroup group) {
+        return group.roots().stream().flatMap(it -> it.constrained().stream())
+                .flatMap(part -> config.listed(part.replaceFirst("[.\\[]?\\*.*", "")).stream()).anyMatch(this::dependsOnSecret);
     }
 
     private void judgeInjection(InjectionCheck check) {

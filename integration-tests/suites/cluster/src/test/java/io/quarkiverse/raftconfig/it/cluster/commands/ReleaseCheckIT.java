@@ -104,6 +104,8 @@ class ReleaseCheckIT {
                 Stored, but not declared by this build:
                   catalog.vat
                   tax.office-hours
+                Not checked:
+                  temporary and planned values, and the settings quarkus.raft-config.*
                 Nothing that was checked prevents the start.
                 """);
         assertThat(logOfGoodStart()).contains("19 percent are due");
@@ -166,12 +168,40 @@ class ReleaseCheckIT {
 
     @Test
     void aMemberIgnoresALimitThatOnlyFollowersTake() throws IOException {
-        String export = "quarkus.http.limits.max-body-size=large\n";
+        String export = "%shop.quarkus.http.limits.max-body-size=large\n";
+        variables.put("QUARKUS_RAFT_CONFIG_APPLICATION", "shop");
         assertThat(check(export, 0)).contains("max-body-size is protected, so its stored value is ignored");
 
+        variables.put("QUARKUS_RAFT_CONFIG_FOLLOW", "127.0.0.1:" + Ports.free());
+        assertThat(check(export, WOULD_FAIL)).contains("Invalid:\n  quarkus.http.limits.max-body-size (stored)");
+    }
+
+    @Test
+    void aFollowerDoesNotTakeTheSettingsOfTheMembersForItsOwn() throws IOException {
         variables.putAll(Map.of("QUARKUS_RAFT_CONFIG_FOLLOW", "127.0.0.1:" + Ports.free(), "QUARKUS_RAFT_CONFIG_APPLICATION",
                 "shop"));
-        assertThat(check(export, WOULD_FAIL)).contains("Invalid:\n  quarkus.http.limits.max-body-size (stored)");
+
+        assertThat(check("quarkus.http.idle-timeout=never\n", 0)).contains("idle-timeout is protected",
+                "whether the export has all stored values");
+    }
+
+    @Test
+    void aSecretAddressOfAClientIsNotTakenForAWrongOne() throws IOException {
+        release = LIVE;
+
+        assertThat(check("# quarkus.rest-client.stock.url is secret and not shown\n", 0)).doesNotContain("Invalid", "Wrong");
+    }
+
+    @Test
+    void anOptionInTheWrongPlaceStartsNothing() throws IOException {
+        Shell shell = new Shell(Files.createDirectories(directory));
+
+        assertThat(shell.run(java() + " -Dquarkus.profile=eu raft-config-tool check export").failure(2))
+                .contains("must be the first argument");
+    }
+
+    private String java() {
+        return "\"$JAVA_HOME/bin/java\" -XX:TieredStopAtLevel=1 -jar '" + release.toAbsolutePath() + "'";
     }
 
     private static void store(Map<String, String> values) throws IOException {
@@ -179,15 +209,16 @@ class ReleaseCheckIT {
     }
 
     private String check(int exitCode) throws IOException {
-        return check(STORE.api().get("/export?format=properties").expect(200).body(), exitCode);
+        new Shell(Files.createDirectories(directory)).run("raft-config export stored.properties --store " + STORE.uri())
+                .success();
+        return check(Files.readString(directory.resolve("stored.properties")), exitCode);
     }
 
     private String check(String export, int exitCode) throws IOException {
         Shell shell = new Shell(Files.createDirectories(directory.resolve("check")));
         Files.writeString(directory.resolve("export"), export);
         variables.forEach(shell::set);
-        return shell.run("\"$JAVA_HOME/bin/java\" -XX:TieredStopAtLevel=1 -jar '" + release.toAbsolutePath()
-                + "' raft-config-tool check - < ../export").failure(exitCode);
+        return shell.run(java() + " raft-config-tool check - < ../export").failure(exitCode);
     }
 
     private Replica start() throws IOException {
