@@ -209,7 +209,9 @@ final class EffectiveValues {
             notes.add("it overrides the stored " + property.text("overrides"));
         }
         if (property.text("effect").equals("unused")) {
-            notes.add("the application does not read it");
+            // A deployed value is also unused by the store if the application reads it before the store is available.
+            notes.add(property.has("storedAs") && !property.has("source") ? "the application does not read it"
+                    : "a stored value has no effect");
         }
         property.texts("ignoredBy").forEach(it -> notes.add(it + " ignores the stored value"));
         if (property.has("restartPending")) {

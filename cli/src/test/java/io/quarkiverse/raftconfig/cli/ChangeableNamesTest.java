@@ -63,6 +63,13 @@ class ChangeableNamesTest {
     }
 
     @Test
+    void aValueThatIsReadBeforeTheStoreIsNotCalledUnread() {
+        declare("{'name':'a','value':'3','source':'PropertiesConfigSource[source=application.properties]'}", "a text unused");
+
+        assertThat(list("a")).containsExactly("a 3 text unused application.properties (a stored value has no effect)");
+    }
+
+    @Test
     void aPatternIsListedOnlyIfNoOtherNameStandsForIt() {
         declare("{'name':'a.fees.card.cents','value':'2','source':'DefaultValuesConfigSource'},"
                 + "{'name':'a.ports[0]','value':'80','source':'DefaultValuesConfigSource'}",
