@@ -11,9 +11,8 @@ import io.quarkiverse.raftconfig.cli.report.ValueFormat;
 import io.quarkiverse.raftconfig.cli.terminal.Table;
 
 /**
- * Shows the result of {@link EffectiveValues#read} to people. There can be hundreds of settings of Quarkus, so they have a
- * table
- * of their own, after the properties of the application.
+ * Shows the result of {@link EffectiveValues#read} to people. There can be hundreds of settings of Quarkus, so they have
+ * a table of their own, after the properties of the application.
  */
 final class EffectiveTables {
 

@@ -210,7 +210,7 @@ final class EffectiveValues {
         }
         if (property.text("effect").equals("unused")) {
             // A deployed value is also unused by the store if the application reads it before the store is available.
-            notes.add(property.has("storedAs") && !property.has("source") ? "the application does not read it"
+            notes.add(property.has("storedAs") ? "the application does not read it"
                     : "a stored value has no effect");
         }
         property.texts("ignoredBy").forEach(it -> notes.add(it + " ignores the stored value"));

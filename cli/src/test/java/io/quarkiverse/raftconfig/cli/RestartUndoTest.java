@@ -225,7 +225,7 @@ class RestartUndoTest {
         store.at("/restarts", running("a"), step("failed", FIRST_START_FAILED.replace("zone", "quarkus.a")));
         history("{'name':'quarkus.a','type':'NEW','value':'Paris'}");
 
-        assertThat(user.run("set", "quarkus.a", "Paris", "--restart", "--yes").failure(8)).contains("has undone");
+        assertThat(user.run("set", "quarkus.a", "Paris", "--restart").failure(8)).contains("has undone");
     }
 
     @Test

@@ -766,7 +766,7 @@ public interface RaftConfigSettings {
 
         /**
          * Whether the console and `GET /nodes/{id}/effective` show the values of other config sources, for properties that the
-         * application declares. Secrets are never shown, and values from the environment or from mounted files only to
+         * application declares or reads. Secrets are never shown, and values from the environment or from mounted files only to
          * administrators. A follower sends the members only the values that were packaged with it.
          */
         @WithDefault("true")

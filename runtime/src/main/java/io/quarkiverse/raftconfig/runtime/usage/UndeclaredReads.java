@@ -12,9 +12,8 @@ import io.quarkiverse.raftconfig.runtime.schema.ValueType;
 import io.quarkiverse.raftconfig.runtime.source.OverrideResolver;
 
 /**
- * The properties that the application reads with {@code Config}, and does not declare. The build finds the constant names. A
- * name
- * that code computes may contain data of users, so it counts only if it is in a packaged file too. May block.
+ * The properties that the application reads with {@code Config}, and does not declare. The build finds the constant names.
+ * A name that code computes may contain data of users, so it counts only if it is in a packaged file too. May block.
  */
 record UndeclaredReads(UsageReporter usageReporter) {
 

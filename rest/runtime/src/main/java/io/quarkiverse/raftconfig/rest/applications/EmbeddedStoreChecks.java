@@ -9,8 +9,7 @@ import io.quarkiverse.raftconfig.rest.http.Problem;
 
 /**
  * Checks the parameters that mean something else in an embedded store. If its application lacks the setting
- * {@code application},
- * it has no own properties, although the status shows it under its {@code quarkus.application.name}.
+ * {@code application}, it has no own properties, although the status shows it under its {@code quarkus.application.name}.
  *
  * @param build of the application on this node
  */
