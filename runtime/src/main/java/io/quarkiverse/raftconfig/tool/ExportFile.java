@@ -1,6 +1,5 @@
 package io.quarkiverse.raftconfig.tool;
 
-import java.util.Objects;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.StringReader;
@@ -10,6 +9,7 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Properties;
 import java.util.Set;
 import java.util.TreeMap;
@@ -60,7 +60,7 @@ public record ExportFile(Map<String, String> values, Set<String> secrets, @Nulla
         Map<String, String> values = new TreeMap<>();
         properties.forEach((name, value) -> values.put((String) name, DollarEscapes.unescape((String) value)));
         Matcher note = OF_PART.matcher(text);
-        return new ExportFile(values, Set.copyOf(WithheldSecrets.in(text)), 
+        return new ExportFile(values, Set.copyOf(WithheldSecrets.in(text)),
                 note.lookingAt() ? Objects.requireNonNullElse(note.group(1), "") : null);
     }
 

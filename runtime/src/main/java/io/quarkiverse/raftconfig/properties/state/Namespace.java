@@ -60,7 +60,8 @@ public record Namespace(NameRules names, CollectionForms forms, ClientVisibleSta
      */
     public String written(String name) {
         String own = names.embedding().own(name);
-        return own != null && names.isOwnSetting(name) && !decides(name) && state.planOf(name) == null ? own : stored(planned(name));
+        return own != null && names.isOwnSetting(name) && !decides(name) && state.planOf(name) == null ? own
+                : stored(planned(name));
     }
 
     public Optional<Property> get(String name) {
@@ -90,7 +91,8 @@ public record Namespace(NameRules names, CollectionForms forms, ClientVisibleSta
         if (!ConfigTable.hasBelow(name.substring(0, name.length() - parsed.withoutProfile().length()), all)) {
             return false;
         }
-        return all.containsKey(name) || !forms.elementsOf(name, all).isEmpty() || !forms.wholesOf(name, all::containsKey).isEmpty()
+        return all.containsKey(name) || !forms.elementsOf(name, all).isEmpty()
+                || !forms.wholesOf(name, all::containsKey).isEmpty()
                 || parsed.listsAround().stream().anyMatch(list -> ConfigTable.hasBelow(list + "[0]", all))
                 || names.namesOfSetting(name).stream().anyMatch(all::containsKey);
     }

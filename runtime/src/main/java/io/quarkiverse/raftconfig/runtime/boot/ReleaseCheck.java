@@ -118,7 +118,8 @@ public final class ReleaseCheck {
 
     /** @param part as {@link ExportFile#part} */
     private void addLimits(@Nullable String part) {
-        findings.add(new ReleaseFinding(Kind.UNCHECKED, "temporary and planned values, and the settings quarkus.raft-config.*"));
+        findings.add(
+                new ReleaseFinding(Kind.UNCHECKED, "temporary and planned values, and the settings quarkus.raft-config.*"));
         if (part == null) {
             findings.add(new ReleaseFinding(Kind.UNCHECKED,
                     "whether the export has all stored values. Only a file of raft-config export FILE says that"));

@@ -1,6 +1,5 @@
 package io.quarkiverse.raftconfig.writes.rules;
 
-import io.quarkiverse.raftconfig.properties.name.Embedding;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,10 +17,10 @@ import io.quarkiverse.raftconfig.properties.command.PropertyValueRules;
 import io.quarkiverse.raftconfig.properties.command.Transaction;
 import io.quarkiverse.raftconfig.properties.command.Transaction.Change;
 import io.quarkiverse.raftconfig.properties.command.Transaction.Compare;
+import io.quarkiverse.raftconfig.properties.name.Embedding;
 import io.quarkiverse.raftconfig.properties.name.FeatureFlags;
 import io.quarkiverse.raftconfig.properties.name.LogLevelNames;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
-import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.properties.name.RestClientHeaderNames;
 import io.quarkiverse.raftconfig.properties.name.StorableSettings;

@@ -1,21 +1,21 @@
 package io.quarkiverse.raftconfig.rest.access;
 
-import io.quarkiverse.raftconfig.rest.http.Problem;
-import io.quarkiverse.raftconfig.PropertyChange;
-import io.quarkiverse.raftconfig.ReadOptions;
-import io.smallrye.mutiny.Uni;
-import java.util.List;
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 
+import io.quarkiverse.raftconfig.PropertyChange;
+import io.quarkiverse.raftconfig.ReadOptions;
 import io.quarkiverse.raftconfig.properties.name.Embedding;
 import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
 import io.quarkiverse.raftconfig.properties.state.Namespace;
 import io.quarkiverse.raftconfig.properties.state.PropertyOwners;
 import io.quarkiverse.raftconfig.rest.access.Rights.Right;
 import io.quarkiverse.raftconfig.rest.http.ApiCall;
+import io.quarkiverse.raftconfig.rest.http.Problem;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
+import io.smallrye.mutiny.Uni;
 
 /**
  * What the names of one request mean in the {@link Namespace} of an embedded store. A caller who may not read the own

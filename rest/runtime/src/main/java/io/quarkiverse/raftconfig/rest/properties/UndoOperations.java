@@ -1,6 +1,5 @@
 package io.quarkiverse.raftconfig.rest.properties;
 
-import io.quarkiverse.raftconfig.rest.access.NamespaceAccess;
 import java.util.List;
 
 import jakarta.ws.rs.core.Response.ResponseBuilder;
@@ -10,6 +9,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quarkiverse.raftconfig.api.writes.WriteRequests;
 import io.quarkiverse.raftconfig.properties.command.Transaction;
 import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
+import io.quarkiverse.raftconfig.rest.access.NamespaceAccess;
 import io.quarkiverse.raftconfig.rest.http.ApiCall;
 import io.quarkiverse.raftconfig.rest.http.Json;
 import io.quarkiverse.raftconfig.rest.http.MemoryEstimates;
