@@ -16,12 +16,16 @@ import io.quarkiverse.raftconfig.runtime.schema.Schema;
  */
 record NamedSettings(UsageReporter usageReporter) {
 
+    private static final String REST_CLIENT = "quarkus.rest-client.";
+    private static final String OF_EACH_CLIENT = "/mp-rest/followRedirects";
+
     /** Each once, although Quarkus may have read it with and without quotes. */
     Stream<PropertyDeclaration> all() {
         Schema schema = usageReporter.schema();
         Map<String, PropertyDeclaration> byBareName = new HashMap<>();
+        Map<String, String> clients = clientPrefixes();
         usageReporter.usageAnalyzer().namesRead().stream().filter(it -> schema.isOfPlatform(it) && !it.contains("*"))
-                .filter(schema::isOpened).sorted().forEach(name -> {
+                .filter(schema::isOpened).flatMap(name -> shownNames(name, clients)).sorted().forEach(name -> {
                     List<PropertyDeclaration> places = schema.declarationsOf(name);
                     if (places.stream().allMatch(it -> it.name().contains("*"))) {
                         // The star of a map also matches other settings.
@@ -30,5 +34,39 @@ record NamedSettings(UsageReporter usageReporter) {
                     }
                 });
         return byBareName.values().stream().filter(it -> usageReporter.names().canBeStored(it.name()));
+    }
+
+    /** By the name of the interface of each REST client, the prefix of its settings with its {@code configKey}. */
+    private Map<String, String> clientPrefixes() {
+        Map<String, String> prefixes = new HashMap<>();
+        usageReporter.schema().declarations().stream().filter(it -> it.name().endsWith(OF_EACH_CLIENT)).forEach(it -> {
+            String key = it.name().replace(OF_EACH_CLIENT, "");
+            if (!key.equals(it.declaredIn()) || !prefixes.containsKey(key)) {
+                prefixes.put(it.declaredIn(), key.contains(".") ? quoted(key) : REST_CLIENT + key + ".");
+            }
+        });
+        return prefixes;
+    }
+
+    /** Quarkus reads the settings of a client by the full and the simple name of its interface. People know its key. */
+    private Stream<String> shownNames(String name, Map<String, String> clients) {
+        for (var client : clients.entrySet()) {
+            String type = client.getKey();
+            if (name.startsWith(quoted(type))) {
+                String byKey = client.getValue() + name.substring(quoted(type).length());
+                return Stream.of(isDeployed(name) && !isDeployed(byKey) ? name : byKey);
+            } else if (name.startsWith(quoted(type.replaceFirst(".*[.$]", "")))) {
+                return Stream.empty();
+            }
+        }
+        return Stream.of(name);
+    }
+
+    private boolean isDeployed(String name) {
+        return usageReporter.overrideResolver().deployedValue(name) != null;
+    }
+
+    private static String quoted(String client) {
+        return REST_CLIENT + '"' + client + "\".";
     }
 }

@@ -77,6 +77,8 @@ class ChangeableIT {
                 "quarkus.datasource.jdbc.idle-removal-interval 5M duration restart a default",
                 "quarkus.datasource.\"archive\".jdbc.idle-removal-interval 5M duration restart a default",
                 "quarkus.log.level INFO log level live a default");
+        assertThat(rows(tables[1])).filteredOn(it -> it.matches("(?i).*stock\"?\\.connection-ttl .*"))
+                .containsExactly("quarkus.rest-client.stock.connection-ttl (not set) integer restart");
         assertThat(printed).doesNotContain("quarkus.raft-config.", "quarkus.http.port");
     }
 
