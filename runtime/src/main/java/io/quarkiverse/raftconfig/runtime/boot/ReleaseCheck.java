@@ -202,7 +202,7 @@ public final class ReleaseCheck {
     }
 
     private void addSkipped(String validator) {
-        String extension = validator.substring(validator.lastIndexOf('.') + 1).replace("ConfigValidator", "")
+        String extension = validator.substring(validator.lastIndexOf('.') + 1).replaceAll("^Live|ConfigValidator$", "")
                 .replaceAll("(?<=\\p{Lower})(?=\\p{Upper})", " ");
         findings.add(new ReleaseFinding(Kind.UNCHECKED, "the values that the extension " + extension + " parses at its start"));
     }
