@@ -26,11 +26,10 @@ final class NameListMatcher {
     /** @param globs an index stands for the whole list */
     NameListMatcher(List<String> globs) {
         this.listed = globs.stream().map(it -> ParsedName.of(ParsedName.of(it).bare()).root()).distinct().toList();
-        this.globs = NameRules.globs(listed);
+        this.globs = listed.stream().map(Glob::new).toList();
         // The map around *.timeout could be any property.
-        this.around = NameRules
-                .globs(listed.stream().flatMap(it -> ParsedName.of(it).beginnings().stream()).filter(it -> !it.endsWith("*"))
-                        .toList());
+        this.around = listed.stream().flatMap(it -> ParsedName.of(it).beginnings().stream()).filter(it -> !it.endsWith("*"))
+                .map(Glob::new).toList();
     }
 
     List<String> listed() {
