@@ -535,6 +535,8 @@ class ArchitectureTest {
                 .containsExactlyInAnyOrder("AllowedValues", "SideEffectFreeConverters", "ConstraintChecker", "ValueConversion",
                         "MappingGroup",
                         "ValueType",
+                        // Only on a JVM.
+                        "ExtensionConfigValidator",
                         // At static init, and with constant names.
                         "RestatedConstraints", "InterceptedStatics", "BlankInstances",
                         // Quarkus registers the interfaces of REST clients.

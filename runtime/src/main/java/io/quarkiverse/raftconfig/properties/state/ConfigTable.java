@@ -70,7 +70,7 @@ public record ConfigTable(long revision, NavigableMap<String, Property> properti
         return found;
     }
 
-    static boolean hasBelow(String prefix, NavigableMap<String, Property> all) {
+    public static boolean hasBelow(String prefix, NavigableMap<String, Property> all) {
         String first = all.ceilingKey(prefix);
         return first != null && first.startsWith(prefix);
     }

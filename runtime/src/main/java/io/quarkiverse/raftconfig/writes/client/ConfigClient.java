@@ -24,9 +24,7 @@ import io.quarkiverse.raftconfig.fleet.Fleet;
 import io.quarkiverse.raftconfig.properties.secrets.HiddenValues;
 import io.quarkiverse.raftconfig.properties.state.Backup;
 import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
-import io.quarkiverse.raftconfig.properties.state.CollectionForms;
 import io.quarkiverse.raftconfig.properties.state.DecryptedState;
-import io.quarkiverse.raftconfig.properties.state.Namespace;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
 import io.quarkiverse.raftconfig.properties.state.TokenScope;
 import io.quarkiverse.raftconfig.rejection.CodedViolation;
@@ -37,6 +35,7 @@ import io.quarkiverse.raftconfig.writes.call.CallingThread;
 import io.quarkiverse.raftconfig.writes.call.RetryingNodeClient;
 import io.quarkiverse.raftconfig.writes.model.CompletedWrite;
 import io.quarkiverse.raftconfig.writes.model.ImportDrift;
+import io.quarkiverse.raftconfig.writes.model.Namespace;
 import io.quarkiverse.raftconfig.writes.model.TrialBeforeWrite;
 import io.quarkiverse.raftconfig.writes.model.Write;
 import io.quarkiverse.raftconfig.writes.rules.WriteValidator;
@@ -188,8 +187,7 @@ public final class ConfigClient {
 
     /** What names mean in {@code state}. */
     public Namespace namespace(ClientVisibleState state) {
-        boolean hasLayers = validator.names().embedding().application() != null;
-        return new Namespace(validator.names(), hasLayers ? writer.localContext().forms() : CollectionForms.LISTS, state);
+        return Namespace.of(validator.names(), () -> writer.localContext().forms(), state);
     }
 
     /** The values that no response may show now. Never blocks. */

@@ -11,9 +11,9 @@ import io.quarkiverse.raftconfig.properties.command.Transaction;
 import io.quarkiverse.raftconfig.properties.command.Transaction.Change;
 import io.quarkiverse.raftconfig.properties.command.Transaction.Compare;
 import io.quarkiverse.raftconfig.properties.name.Embedding;
-import io.quarkiverse.raftconfig.properties.state.Namespace;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
 import io.quarkiverse.raftconfig.writes.kinds.ChangeWrite;
+import io.quarkiverse.raftconfig.writes.model.Namespace;
 import io.quarkiverse.raftconfig.writes.model.Write;
 import io.quarkiverse.raftconfig.writes.model.WriteContext;
 

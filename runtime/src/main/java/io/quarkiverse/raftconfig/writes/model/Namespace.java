@@ -1,10 +1,11 @@
-package io.quarkiverse.raftconfig.properties.state;
+package io.quarkiverse.raftconfig.writes.model;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -12,6 +13,10 @@ import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.Revision;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
+import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
+import io.quarkiverse.raftconfig.properties.state.CollectionForms;
+import io.quarkiverse.raftconfig.properties.state.ConfigTable;
+import io.quarkiverse.raftconfig.properties.state.PropertyOwners;
 
 /**
  * The one namespace of an embedded store (docs/design/config-source.md). A name without a profile means the property that the
@@ -27,6 +32,11 @@ import io.quarkiverse.raftconfig.properties.name.ParsedName;
  * In any other store, and for an application without a name, each name means itself.
  */
 public record Namespace(NameRules names, CollectionForms forms, ClientVisibleState state) {
+
+    /** @param forms only asked for if there are two layers */
+    public static Namespace of(NameRules names, Supplier<CollectionForms> forms, ClientVisibleState state) {
+        return new Namespace(names, names.embedding().application() == null ? CollectionForms.LISTS : forms.get(), state);
+    }
 
     /** {@code state} with a history that goes back as far as it does for the shared and own properties together. */
     public static ClientVisibleState withBothLayers(NameRules names, ClientVisibleState state) {
