@@ -222,7 +222,9 @@ class RestartUndoTest {
         store.at("/applications",
                 RestartAnswers.applications(RestartAnswers.application("billing"), RestartAnswers.application("kiosk")));
         store.answer(json("{" + NEEDS_RESTART.replace("zone", "quarkus.a") + "}"));
-        store.at("/restarts", running("a"), step("failed", FIRST_START_FAILED.replace("zone", "quarkus.a")));
+        String names = ",'names':['quarkus.a']";
+        store.at("/restarts", step("running", names + ",'next':'a'"),
+                step("failed", names + FIRST_START_FAILED.replace("zone", "quarkus.a")));
         history("{'name':'quarkus.a','type':'NEW','value':'Paris'}");
 
         assertThat(user.run("set", "quarkus.a", "Paris", "--restart").failure(8)).contains("has undone");

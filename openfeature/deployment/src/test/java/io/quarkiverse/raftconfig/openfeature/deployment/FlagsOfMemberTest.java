@@ -141,7 +141,7 @@ class FlagsOfMemberTest {
     @Test
     void anOwnFlagWinsAgainstTheSharedOne() {
         put("%shop.flags.cart.own", "true");
-        put("flags.cart.own", "false").then().statusCode(201);
+        by("ann").header("Prefer", "names=stored").body("false").put(API + "properties/flags.cart.own").then().statusCode(201);
 
         assertThat(isOn("cart.own")).isTrue();
     }
@@ -207,8 +207,8 @@ class FlagsOfMemberTest {
     void aPlannedFlagIsNotEncrypted() {
         // The third value is no flag. It has a name of its own, because its secret would make the shared name secret too.
         Map.of("flags.later-token", "11.1%", "%shop.flags.later-token", "22.2%", "%billing.flags.other-token", "33.3%x")
-                .forEach((name, value) -> by("ann").body(value).queryParam("at", "2999-01-01T00:00:00Z")
-                        .put(API + "properties/{name}", name).then().statusCode(202));
+                .forEach((name, value) -> by("ann").header("Prefer", "names=stored").body(value)
+                        .queryParam("at", "2999-01-01T00:00:00Z").put(API + "properties/{name}", name).then().statusCode(202));
 
         assertThat(by("ben").get(API + "plans").asString()).contains("11.1%", "22.2%").doesNotContain("33.3%");
     }
