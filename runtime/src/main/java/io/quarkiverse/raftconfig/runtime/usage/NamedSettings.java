@@ -23,7 +23,7 @@ record NamedSettings(UsageReporter usageReporter) {
     Stream<PropertyDeclaration> all() {
         Schema schema = usageReporter.schema();
         Map<String, PropertyDeclaration> byBareName = new HashMap<>();
-        Map<String, String> clients = clientPrefixes();
+        Map<String, String> clients = clientKeys();
         usageReporter.usageAnalyzer().namesRead().stream().filter(it -> schema.isOfPlatform(it) && !it.contains("*"))
                 .filter(schema::isOpened).flatMap(name -> shownNames(name, clients)).sorted().forEach(name -> {
                     List<PropertyDeclaration> places = schema.declarationsOf(name);
@@ -36,26 +36,25 @@ record NamedSettings(UsageReporter usageReporter) {
         return byBareName.values().stream().filter(it -> usageReporter.names().canBeStored(it.name()));
     }
 
-    /** By the name of the interface of each REST client, the prefix of its settings with its {@code configKey}. */
-    private Map<String, String> clientPrefixes() {
-        Map<String, String> prefixes = new HashMap<>();
-        usageReporter.schema().declarations().stream().filter(it -> it.name().endsWith(OF_EACH_CLIENT)).forEach(it -> {
-            String key = it.name().replace(OF_EACH_CLIENT, "");
-            if (!key.equals(it.declaredIn()) || !prefixes.containsKey(key)) {
-                prefixes.put(it.declaredIn(), key.contains(".") ? quoted(key) : REST_CLIENT + key + ".");
-            }
-        });
-        return prefixes;
+    /** By the name of the interface of each REST client, its {@code configKey}, or else that name. */
+    private Map<String, String> clientKeys() {
+        Map<String, String> keys = new HashMap<>();
+        usageReporter.schema().declarations().stream().filter(it -> it.name().endsWith(OF_EACH_CLIENT))
+                .forEach(it -> keys.merge(it.declaredIn(), it.name().replace(OF_EACH_CLIENT, ""),
+                        (one, other) -> one.equals(it.declaredIn()) ? other : one));
+        return keys;
     }
 
-    /** Quarkus reads the settings of a client by the full and the simple name of its interface. People know its key. */
+    /** Quarkus reads the settings of a client by its key, and by the full and the simple name of its interface. */
     private Stream<String> shownNames(String name, Map<String, String> clients) {
         for (var client : clients.entrySet()) {
             String type = client.getKey();
+            String key = client.getValue();
             if (name.startsWith(quoted(type))) {
-                String byKey = client.getValue() + name.substring(quoted(type).length());
+                String byKey = (key.contains(".") ? quoted(key) : REST_CLIENT + key + ".")
+                        + name.substring(quoted(type).length());
                 return Stream.of(isDeployed(name) && !isDeployed(byKey) ? name : byKey);
-            } else if (name.startsWith(quoted(type.replaceFirst(".*[.$]", "")))) {
+            } else if (name.startsWith(quoted(key)) || name.startsWith(quoted(type.replaceFirst(".*[.$]", "")))) {
                 return Stream.empty();
             }
         }
