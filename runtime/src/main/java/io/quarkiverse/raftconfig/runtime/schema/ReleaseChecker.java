@@ -207,7 +207,12 @@ public final class ReleaseChecker {
         if (problems.isEmpty()) {
             return;
         }
-        Set<String> rejected = check.rejectedNames();
+        Set<String> rejected = new TreeSet<>(check.rejectedNames());
+        if (rejected.isEmpty()) {
+            // The messages of some converters don't name the setting.
+            wrongValues.stream().map(WrongValue::name).filter(it -> ParsedName.isBelow(check.mapping().getPrefix(), it))
+                    .forEach(rejected::add);
+        }
         if (rejected.isEmpty()) {
             problems.forEach(it -> add(INVALID, it.sentence()));
         }
@@ -233,20 +238,13 @@ public final class ReleaseChecker {
                 .toList();
         if (!wrong.isEmpty()) {
             wrong.stream().filter(_ -> step.preventsStart()).forEach(fatal::add);
-        } else if (stored.stream().anyMatch(this::isParsedSecret)) {
+        } else if (stored.stream().anyMatch(this::dependsOnSecret)) {
             add(UNCHECKED, step.owner() + " needs the value of a secret");
         } else {
             add(step.preventsStart() ? INVALID : WRONG_LATER, stored.isEmpty() ? step.owner() + " needs " + step.expected()
                     : PropertyName.shortened(stored, it -> it) + " (stored) can't be used by " + step.owner()
                             + ", which needs " + step.expected());
         }
-    }
-
-    /** A password can be any text, so its stand-in is not why a step fails. */
-    private boolean isParsedSecret(String name) {
-        List<PropertyDeclaration> places = schema.declarationsOf(name);
-        return dependsOnSecret(name)
-                && (places.isEmpty() || places.stream().anyMatch(it -> it.isExpression() || !it.type().is(String.class)));
     }
 
     private List<WrongValue> wrongAt(Predicate<PropertyDeclaration> places) {

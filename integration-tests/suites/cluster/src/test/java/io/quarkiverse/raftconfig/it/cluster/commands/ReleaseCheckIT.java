@@ -151,7 +151,7 @@ class ReleaseCheckIT {
         store(Map.of("Retry/maxRetries", "-7"));
 
         assertThat(check(WOULD_FAIL)).contains("Invalid:\n  Retry/maxRetries (stored) can't be used by Fault Tolerance")
-                .doesNotContain("Wrong, though");
+                .containsOnlyOnce("Retry/maxRetries");
         assertThat(logOfFailedStart()).contains("maxRetries");
     }
 
@@ -189,7 +189,8 @@ class ReleaseCheckIT {
     void aSecretAddressOfAClientIsNotTakenForAWrongOne() throws IOException {
         release = LIVE;
 
-        assertThat(check("# quarkus.rest-client.stock.url is secret and not shown\n", 0)).doesNotContain("Invalid", "Wrong");
+        assertThat(check("# quarkus.rest-client.stock.url is secret and not shown\n", 0))
+                .contains("Stock needs the value of a secret").doesNotContain("Invalid");
     }
 
     @Test
