@@ -257,8 +257,9 @@ class ApiIT {
 
         // both: the leader may still complete accepted writes; then it notices that it has no followers
         follower.pause();
-        problem(504, "outcome-unknown",
-                leader.send(Map.of("value", "2")).queryParam("timeout", "200ms").put("/properties/it.b"));
+        // With a plain name, the leader would first read which property that means, and so write nothing.
+        problem(504, "outcome-unknown", leader.send(Map.of("value", "2")).header("Prefer", "names=stored")
+                .queryParam("timeout", "200ms").put("/properties/it.b"));
         await().atMost(SOON).untilAsserted(() -> problem(503, "no-leader",
                 leader.send(Map.of("value", "3")).queryParam("timeout", "200ms").put("/properties/it.b")));
         follower.resume();
