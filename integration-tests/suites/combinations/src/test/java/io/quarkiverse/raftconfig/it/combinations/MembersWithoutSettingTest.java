@@ -45,7 +45,7 @@ class MembersWithoutSettingTest {
             Answer answer = put(through, "5");
 
             assertThat(answer.status()).isEqualTo(422);
-            assertThat(answer.toString()).contains("is protected");
+            assertThat(answer.toString()).contains("can only be stored for one application");
         }
     }
 
