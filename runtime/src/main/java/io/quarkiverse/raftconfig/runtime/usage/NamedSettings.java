@@ -54,11 +54,15 @@ record NamedSettings(UsageReporter usageReporter) {
                 String byKey = (key.contains(".") ? quoted(key) : REST_CLIENT + key + ".")
                         + name.substring(quoted(type).length());
                 return Stream.of(isDeployed(name) && !isDeployed(byKey) ? name : byKey);
-            } else if (name.startsWith(quoted(key)) || name.startsWith(quoted(type.replaceFirst(".*[.$]", "")))) {
+            } else if (isOf(key, name) || isOf(type.replaceFirst(".*[.$]", ""), name)) {
                 return Stream.empty();
             }
         }
         return Stream.of(name);
+    }
+
+    private static boolean isOf(String client, String name) {
+        return name.startsWith(quoted(client)) || name.startsWith(REST_CLIENT + client + ".");
     }
 
     private boolean isDeployed(String name) {
