@@ -162,7 +162,7 @@ class ReleaseCheckIT {
                 "quarkus.http.access-log.enabled", "true"));
         STORE.api().put("jobs.tick", "?secret=true&unknown=accept", "0 0 12 * * ?").expect(201);
 
-        assertThat(check(0)).contains("jobs.tick is secret").doesNotContain("not declared", "parses at its start");
+        assertThat(check(0)).contains("jobs.tick is secret").doesNotContain("not declared", "Scheduler", "Tolerance");
         logOfGoodStart();
     }
 
