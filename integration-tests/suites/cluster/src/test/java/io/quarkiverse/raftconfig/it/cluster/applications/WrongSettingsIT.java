@@ -87,6 +87,8 @@ class WrongSettingsIT {
                         && it.path("declaredBy").asText().contains("io.quarkus."))
                 .map(it -> it.path("name").asText())
                 .filter(name -> !name.contains("*") && OPENED.stream().anyMatch(name::startsWith))
+                // The named data sources have the same settings as the default one.
+                .filter(name -> !name.contains("archive") && !name.contains("unused"))
                 .distinct().sorted().toList());
         assertThat(names).hasSizeGreaterThan(COUNT);
         Random random = new Random(1);
