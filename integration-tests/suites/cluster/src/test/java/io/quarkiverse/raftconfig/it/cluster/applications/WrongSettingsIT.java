@@ -38,11 +38,11 @@ class WrongSettingsIT {
     /** "What no check can know" in {@code docs/reference/checks.md} has the kind of each. */
     private static final Set<String> NOT_CHECKED = Set.of(
             // Of the right type, but outside of a range that only the library knows.
-            "quarkus.vertx.event-loops-pool-size=-1", "quarkus.vertx.resolver.host-refresh-period=-1",
-            "quarkus.vertx.resolver.cache-max-time-to-live=-1", "quarkus.vertx.cluster.public-port=-1",
-            "quarkus.thread-pool.growth-resistance=99999999999",
-            // They turn off what the application uses, or name a bean that it lacks.
-            "quarkus.scheduler.enabled=-1", "quarkus.datasource.active=-1", "quarkus.datasource.credentials-provider=-1");
+            "quarkus.http.limits.max-chunk-size=99999999999", "quarkus.http.limits.header-table-size=99999999999",
+            "quarkus.http.limits.max-concurrent-streams=-1", "quarkus.datasource.jdbc.login-timeout=-1",
+            "quarkus.vertx.cluster.port=-1", "quarkus.vertx.cluster.ping-interval=0",
+            "quarkus.vertx.cluster.ping-reply-interval=0", "quarkus.vertx.warning-exception-time=0",
+            "quarkus.vertx.growth-resistance=-1", "quarkus.vertx.max-worker-execute-time=-1");
 
     @Test
     void seededSettingsWithWrongValues() throws IOException {
