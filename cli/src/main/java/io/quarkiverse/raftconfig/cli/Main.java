@@ -28,8 +28,6 @@ public final class Main {
     }
 
     public static void main(String[] arguments) {
-        // Otherwise Java would generate classes for each constructor of a record that a response has (JEP 416).
-        System.setProperty("jdk.reflect.useNativeAccessorOnly", "true");
         // Picocli would load these classes for converters that no option needs.
         System.setProperty("picocli.converters.excludes", "java.sql.*,java.time.*");
         Terminal terminal = new Terminal(System.in,
